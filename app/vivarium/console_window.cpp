@@ -20,6 +20,7 @@
 #include "ui/operate/views/directory_pages.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/logs_page.h"
+#include "ui/requests/views/requests_panel.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tracking/views/tracking_controls.h"
 #include "ui/tree/views/node_tree.h"
@@ -46,6 +47,7 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& model, ViewChoice
         targetVisibleLab();
     });
 
+    addRequests();
     addPanels();
     addShell();
     new TrackingControls(*this, *browse_);
@@ -82,6 +84,26 @@ void ConsoleWindow::saveLayout() {
     setShared(console_.settings().file(), QStringLiteral("geometry"), saveGeometry());
     if (const QByteArray docks = browse().docks().save(); !docks.isEmpty())
         setShared(console_.settings().file(), QStringLiteral("docks"), docks);
+}
+
+void ConsoleWindow::addRequests() {
+    auto* requests = new RequestsPanel;
+    requests->setProperty("panelIsOnRequest", true);
+    browse_->addPanel(requests, QStringLiteral("requests"), tr("Requests"), BrowseWorkspace::PanelOf::Lab);
+    connect(this, &ConsoleWindow::frontChanged, requests, [this, requests] {
+        requests->setLab(console_.lab() != nullptr ? &console_.lab()->faults() : nullptr);
+    });
+    connect(requests, &RequestsPanel::znodeRequested, this, [this](const std::string& path) {
+        if (session() != nullptr) tree().goExactly(path);
+    });
+
+    const CommandSet set{.owner = *browse_, .section = MenuSection::EditFind, .enabled = [this] {
+                             return console_.lab() != nullptr;
+                         }};
+    set.add("requests.find", tr("Filter the requests"), nullptr, {}, [this, requests] {
+        showPanel(requests);
+        requests->focusFilter();
+    });
 }
 
 void ConsoleWindow::addPanels() {

@@ -66,6 +66,7 @@ class ConsoleWindow : public MainWindow {
     void screenshotTaken(bool written, const QString& problem = {});
 
   private:
+    void addRequests();
     void addPanels();
     void addShell();
     void addFaults();

@@ -1,10 +1,13 @@
 // The functions of Ensemble that inject faults, and RequestTrace.
 #include "ensemble/fault_injector.h"
 #include "local/ask_and_wait.h"
+#include "local/await_requests.h"
 #include "vivarium/ensemble_impl.h"
 #include "vivarium/pending.h"
 
+#include <atomic>
 #include <deque>
+#include <thread>
 
 namespace vivarium {
 
@@ -26,6 +29,37 @@ zk::Result<std::vector<zk::ensemble::LabSession>> sessionsOf(zk::ensemble::Ensem
     sessions.wait(kNoTimeout);
     return sessions.releaseResult();
 }
+
+// Passes the new pages of a lab's request history to a function, on its own thread, until it is destroyed.
+class HistoryFollower {
+  public:
+    using Sink = std::function<void(const zk::ensemble::RequestPage& page)>;
+
+    HistoryFollower(FaultInjector& lab, Sink sink)
+        : lab_(lab), sink_(std::move(sink)), cursor_(zk::local::awaitRequests(lab).value().page.next) {}
+    ~HistoryFollower() {
+        isEnding_ = true;
+        thread_.join();
+    }
+
+  private:
+    void follow() {
+        for (bool isLast = false; !isLast;) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(10));
+            isLast = isEnding_;
+            const auto read = zk::local::awaitRequests(lab_, cursor_);
+            if (!read) continue;
+            cursor_ = read->page.next;
+            sink_(read->page);
+        }
+    }
+
+    FaultInjector& lab_;
+    const Sink sink_;
+    zk::ensemble::RequestCursor cursor_;
+    std::atomic<bool> isEnding_ = false;
+    std::thread thread_{[this] { follow(); }};
+};
 
 // Calls `request` with the injector and a callback, and throws the error that the callback receives.
 template <class Request>
@@ -156,17 +190,21 @@ void Ensemble::clearFaults() {
 }
 
 struct RequestTrace::Impl {
-    // The lab's threads share only this part, so that they never end the subscription themselves.
+    // The polling thread shares only this part, so that it never ends the subscription itself.
     struct Unread {
-        void add(const zk::ensemble::TracedRequest& request, std::uint64_t skippedBefore) {
-            if (request.isEnd()) return;
+        void add(const zk::ensemble::RequestPage& page, std::int64_t session) {
             const std::lock_guard lock(mutex);
-            const bool isFull = requests.size() == kMaxUnread;
-            skipped += skippedBefore + (isFull ? 1 : 0);
-            if (isFull) return;
-            requests.push_back({static_cast<int>(request.server), request.received.ms, request.took,
-                                request.operation, request.path, request.result, request.zxid.value,
-                                request.replyLost});
+            skipped += static_cast<std::uint64_t>(page.dropped);
+            for (const zk::ensemble::RequestRecord& record : page.records) {
+                if (!record.isRequest() || record.session != session) continue;
+                if (requests.size() == kMaxUnread) {
+                    ++skipped;
+                    continue;
+                }
+                requests.push_back({static_cast<int>(record.server), record.receivedMs, record.took,
+                                    std::string(zk::jute::name(record.op)), record.path,
+                                    std::string(record.resultName()), record.zxid.value, record.replyLost});
+            }
             added.notify_all();
         }
 
@@ -186,11 +224,17 @@ struct RequestTrace::Impl {
 
 RequestTrace Ensemble::trace(std::int64_t session) {
     auto state = std::make_shared<RequestTrace::Impl>();
-    const auto record = std::bind_front(&RequestTrace::Impl::Unread::add, state->unread);
-    zk::ensemble::Subscription subscription;
-    askInjector(
-        *impl_->lab, [&](FaultInjector& lab, auto done) { subscription = lab.trace(session, record, done); },
-        session);
+    FaultInjector& lab = injectorOf(*impl_->lab);
+    const auto sessions = sessionsOf(*impl_->lab);
+    if (!sessions) throw Error(ErrorCode::SystemError, sessions.error().message());
+    if (std::ranges::count(*sessions, session, &zk::ensemble::LabSession::id) == 0)
+        throw Error(ErrorCode::BadArguments,
+                    "Session " + zk::hex(session) + " does not exist in this ensemble.");
+
+    zk::ensemble::Subscription subscription = std::make_shared<HistoryFollower>(
+        lab, [unread = state->unread, session](const zk::ensemble::RequestPage& page) {
+            unread->add(page, session);
+        });
     state->unsubscribe = [traces = impl_->traces, weak = std::weak_ptr(subscription)] {
         const std::lock_guard lock(traces->mutex);
         traces->subscriptions.erase(weak.lock());

@@ -370,6 +370,16 @@
     </message>
 </context>
 <context>
+    <name>viv::ClientEntries</name>
+    <message numerus="yes">
+        <source>%Ln more watches</source>
+        <translation>
+            <numerusform>%Ln more watch</numerusform>
+            <numerusform>%Ln more watches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::CompareDialog</name>
     <message numerus="yes">
         <source>Applied %Ln changes.</source>
@@ -819,6 +829,33 @@
         <translation>
             <numerusform>%Ln change is pending.</numerusform>
             <numerusform>%Ln changes are pending.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::RequestText</name>
+    <message numerus="yes">
+        <source>%Ln children</source>
+        <translation>
+            <numerusform>%Ln child</numerusform>
+            <numerusform>%Ln children</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln watches</source>
+        <translation>
+            <numerusform>%Ln watch</numerusform>
+            <numerusform>%Ln watches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::RequestsPanel</name>
+    <message numerus="yes">
+        <source>%Ln older requests were dropped.</source>
+        <translation>
+            <numerusform>%Ln older request was dropped.</numerusform>
+            <numerusform>%Ln older requests were dropped.</numerusform>
         </translation>
     </message>
 </context>

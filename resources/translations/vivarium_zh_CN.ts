@@ -16332,6 +16332,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
 <context>
     <name>SearchKeywords</name>
     <message>
+        <source>trace requests clients watches</source>
+        <translation>跟踪 请求 客户端 监听</translation>
+    </message>
+    <message>
         <source>kill leader election failover</source>
         <translation>杀死 杀掉 宕机 主节点 领导者 选举 选主 故障转移</translation>
     </message>
@@ -19052,6 +19056,23 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
+    <name>viv::ClientEntries</name>
+    <message>
+        <source>All clients</source>
+        <translation>所有客户端</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more watches</source>
+        <translation>
+            <numerusform>另有 %Ln 个监听</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Session %1</source>
+        <translation>会话 %1</translation>
+    </message>
+</context>
+<context>
     <name>viv::ClientSettingsDialog</name>
     <message>
         <source>Client settings</source>
@@ -20509,6 +20530,14 @@ If they are not kept on disk, they are lost when the tab closes.</source>
 <context>
     <name>viv::ConsoleWindow</name>
     <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Filter the requests</source>
+        <translation>筛选请求</translation>
+    </message>
+    <message>
         <source>Settings…</source>
         <translation>设置…</translation>
     </message>
@@ -21958,6 +21987,10 @@ This lab runs in another process.</source>
 <context>
     <name>viv::FaultMenu</name>
     <message>
+        <source>Inject a fault into the selected session</source>
+        <translation>向选中的会话注入故障</translation>
+    </message>
+    <message>
         <source>Cut, delay or restore network links…</source>
         <translation>切断、延迟或恢复网络链路…</translation>
     </message>
@@ -21968,10 +22001,6 @@ This lab runs in another process.</source>
     <message>
         <source>Faults</source>
         <translation>故障注入</translation>
-    </message>
-    <message>
-        <source>Inject a fault into the selected session, or trace its requests</source>
-        <translation>向所选会话注入故障，或跟踪它的请求</translation>
     </message>
     <message>
         <source>Session faults</source>
@@ -27255,58 +27284,18 @@ You see a preview before anything is written.</source>
     </message>
 </context>
 <context>
-    <name>viv::RequestTrace</name>
-    <message>
-        <source>Starting the trace…</source>
-        <translation>正在启动跟踪…</translation>
-    </message>
-    <message>
-        <source>Paused.</source>
-        <translation>已暂停。</translation>
-    </message>
-    <message>
-        <source>Tracing.</source>
-        <translation>正在跟踪。</translation>
-    </message>
-    <message>
-        <source>The session has ended.</source>
-        <translation>会话已结束。</translation>
-    </message>
-    <message>
-        <source>The lab was closed.</source>
-        <translation>实验集群已关闭。</translation>
-    </message>
-    <message>
-        <source>Requests: %1.</source>
-        <translation>请求数：%1。</translation>
-    </message>
-    <message>
-        <source>Only the latest %1 are kept.</source>
-        <translation>只保留最近的 %1 个。</translation>
-    </message>
-    <message>
-        <source>Skipped because they arrived too quickly: %1.</source>
-        <translation>因到达过快而跳过：%1。</translation>
-    </message>
-    <message>
-        <source>%1, response lost</source>
-        <translation>%1，响应已丢失</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>The time from the request&apos;s arrival at the server until its response was ready</source>
-        <translation>从请求到达服务器到响应就绪的时间</translation>
-    </message>
+    <name>viv::RequestRows</name>
     <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
     <message>
-        <source>Operation</source>
-        <translation>操作</translation>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
     </message>
     <message>
         <source>Path</source>
@@ -27317,83 +27306,220 @@ You see a preview before anything is written.</source>
         <translation>结果</translation>
     </message>
     <message>
-        <source>Duration</source>
-        <translation>耗时</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>The trace stopped when the lab&apos;s process exited. Start a new trace to see later requests.</source>
-        <translation>实验集群的进程已退出，跟踪随之停止。要查看之后的请求，请重新开始跟踪。</translation>
-    </message>
-    <message>
-        <source>Some requests may be missing.</source>
-        <translation>可能缺少部分请求。</translation>
-    </message>
-    <message>
-        <source>Requests may be missing here.</source>
-        <translation>此处可能缺少请求。</translation>
-    </message>
-    <message>
-        <source>Requests to server %1 may be missing here.</source>
-        <translation>此处可能缺少发往服务器 %1 的请求。</translation>
+        <source>%1, server %2, duration %3 ms</source>
+        <translation>%1，服务器 %2，耗时 %3 毫秒</translation>
     </message>
 </context>
 <context>
-    <name>viv::RequestTraceDialog</name>
+    <name>viv::RequestText</name>
     <message>
-        <source>Requests of session %1</source>
-        <translation>会话 %1 的请求</translation>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>reconnected</source>
+        <translation>已重连</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>已断开</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>notified</source>
+        <translation>收到通知</translation>
+    </message>
+    <message>
+        <source>gap</source>
+        <translation>记录缺失</translation>
+    </message>
+    <message>
+        <source>closed</source>
+        <translation>已关闭</translation>
+    </message>
+    <message>
+        <source>server %1, timeout %2 s</source>
+        <translation>服务器 %1，超时 %2 秒</translation>
+    </message>
+    <message>
+        <source>server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>server %1 may have had further requests</source>
+        <translation>服务器 %1 可能还有其他请求</translation>
+    </message>
+    <message>
+        <source>%1, not delivered</source>
+        <translation>%1，未送达</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln children</source>
+        <translation>
+            <numerusform>%Ln 个子节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>%1, response lost</source>
+        <translation>%1，响应丢失</translation>
+    </message>
+    <message>
+        <source>Console %1</source>
+        <translation>控制台 %1</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>客户端 %1</translation>
+    </message>
+    <message>
+        <source>closed its session</source>
+        <translation>已关闭会话</translation>
+    </message>
+    <message>
+        <source>its session expired</source>
+        <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>its session has ended</source>
+        <translation>会话已结束</translation>
+    </message>
+    <message>
+        <source>no watches</source>
+        <translation>没有监听</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln watches</source>
+        <translation>
+            <numerusform>%Ln 个监听</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>data, once</source>
+        <translation>数据，一次性</translation>
+    </message>
+    <message>
+        <source>children, once</source>
+        <translation>子节点，一次性</translation>
+    </message>
+    <message>
+        <source>data and children, persistent</source>
+        <translation>数据和子节点，持久</translation>
+    </message>
+    <message>
+        <source>subtree, persistent</source>
+        <translation>子树，持久</translation>
+    </message>
+</context>
+<context>
+    <name>viv::RequestsPanel</name>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>No watches are set.</source>
+        <translation>没有设置监听。</translation>
+    </message>
+    <message>
+        <source>WATCHES</source>
+        <translation>监听</translation>
     </message>
     <message>
         <source>Filter the requests</source>
         <translation>筛选请求</translation>
     </message>
     <message>
-        <source>Filter by operation, path or result</source>
-        <translation>按操作、路径或结果筛选</translation>
+        <source>Filter by path or operation</source>
+        <translation>按路径或操作筛选</translation>
     </message>
     <message>
-        <source>Freeze the table. New requests are collected, and appear when you resume.</source>
-        <translation>冻结表格。新的请求仍会被收集，并在继续后显示。</translation>
-    </message>
-    <message>
-        <source>Clear</source>
-        <translation>清空</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Copy all listed requests. To copy one row, select it and press Ctrl+C.</source>
-        <translation>复制列出的所有请求。要复制一行，请选中它并按 Ctrl+C。</translation>
-    </message>
-    <message>
-        <source>Inject a fault into this session</source>
-        <translation>向此会话注入故障</translation>
-    </message>
-    <message>
-        <source>Requests</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>恢复</translation>
+        <source>Writes only</source>
+        <translation>仅写入</translation>
     </message>
     <message>
         <source>Pause</source>
         <translation>暂停</translation>
     </message>
     <message>
+        <source>Resume</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Freeze the panel. The lab continues to record requests.</source>
+        <translation>冻结面板。实验集群会继续记录请求。</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>清空</translation>
+    </message>
+    <message>
+        <source>More options for requests</source>
+        <translation>请求的更多选项</translation>
+    </message>
+    <message>
+        <source>Show the console&apos;s sessions</source>
+        <translation>显示控制台的会话</translation>
+    </message>
+    <message>
+        <source>Copy all rows</source>
+        <translation>复制所有行</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Go to the znode</source>
+        <translation>转到节点</translation>
+    </message>
+    <message>
+        <source>Expire the session</source>
+        <translation>使会话过期</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>More faults</source>
+        <translation>更多故障</translation>
+    </message>
+    <message>
         <source>No request matches the filter.</source>
         <translation>没有符合筛选条件的请求。</translation>
     </message>
     <message>
-        <source>The session&apos;s requests appear here. Pings are not listed.</source>
-        <translation>该会话的请求会显示在这里。心跳不会列出。</translation>
+        <source>The requests of the lab&apos;s clients appear here.</source>
+        <translation>实验集群的客户端发出的请求会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Paused.</source>
+        <translation>已暂停。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln older requests were dropped.</source>
+        <translation>
+            <numerusform>已丢弃 %Ln 个较早的请求。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>Select a client:</source>
+        <translation>请选择客户端：</translation>
     </message>
 </context>
 <context>
@@ -29451,14 +29577,6 @@ Double-click for details</source>
     <message>
         <source>This session belongs to the console, not to your application.</source>
         <translation>此会话属于控制台，而不是您的应用程序。</translation>
-    </message>
-    <message>
-        <source>Trace requests</source>
-        <translation>跟踪请求</translation>
-    </message>
-    <message>
-        <source>A window lists each request of the session, with its path, result and duration.</source>
-        <translation>在一个窗口中列出该会话的每个请求及其路径、结果和耗时。</translation>
     </message>
 </context>
 <context>

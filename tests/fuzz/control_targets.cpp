@@ -60,12 +60,13 @@ void payload(std::string_view bytes) {
     view(bytes);
     status(bytes);
     controlRecord<control::FaultRequest>(bytes);
-    controlRecord<ensemble::ServerSessions>(bytes);
+    controlRecord<ensemble::LossReport>(bytes);
     faultRecord(bytes, control::decodeFaults, control::encodeFaults);
     faultRecord(bytes, control::decodePlan, control::encodePlan);
     faultRecord(bytes, control::decodeQuery, control::encodeQuery);
     faultRecord(bytes, control::decodeSessions, control::encodeSessions);
-    faultRecord(bytes, control::decodeReport, control::encodeReport);
+    faultRecord(bytes, control::decodeServerSessions, control::encodeServerSessions);
+    faultRecord(bytes, control::decodeRequests, control::encodeRequests);
 }
 
 } // namespace

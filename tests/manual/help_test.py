@@ -21,7 +21,7 @@ import unittest
 from cli_reference import subcommands_in
 
 SOURCE, PROGRAMS = (pathlib.Path(argument).resolve() for argument in sys.argv[1:3])
-ENDLESS = "viv server run", "viv ensemble trace", "viv bench ceiling", "viv lesson watch"  # These run until Ctrl+C.
+ENDLESS = "viv server run", "viv bench ceiling", "viv lesson watch"  # These run until Ctrl+C.
 WINDOWS_ONLY = "viv server install", "viv server uninstall"
 
 

@@ -50,7 +50,7 @@ LOOP_PLACES = ("app/vivarium/main.cpp", "app/vivarium/export_command.cpp")
 UI_LAYERS = (("bridge",),
              ("common",),
              ("connections", "value", "summary", "faults"),
-             ("changes", "labs"),
+             ("changes", "labs", "requests"),
              ("tree", "monitoring"),
              ("znode", "chart", "replay"),
              ("browser", "diagram"),

@@ -15,8 +15,8 @@ struct LabDialer::Ports {
     }
 };
 
-LabDialer::LabDialer(std::shared_ptr<zk::ensemble::Dialer> next)
-    : next_(std::move(next)), ports_(std::make_shared<Ports>()) {}
+LabDialer::LabDialer(std::shared_ptr<zk::ensemble::Dialer> next, SessionListener opened)
+    : next_(std::move(next)), opened_(std::move(opened)), ports_(std::make_shared<Ports>()) {}
 
 void LabDialer::setPorts(std::set<std::uint16_t> ports) {
     const std::lock_guard lock(ports_->mutex);
@@ -33,9 +33,14 @@ zk::ensemble::AddressFilter LabDialer::filter() const {
 
 std::shared_ptr<zk::ensemble::Dialer::Connection>
 LabDialer::dial(zk::client::Options options, std::function<void(const zk::client::Status&)> onStatus) {
+    const auto report = [opened = opened_, onStatus = std::move(onStatus)](const zk::client::Status& status) {
+        if (opened && status.server) opened(status.session);
+        if (onStatus) onStatus(status);
+    };
+
     auto* const restrictable = dynamic_cast<zk::ensemble::RestrictableDialer*>(next_.get());
-    if (restrictable == nullptr) return next_->dial(std::move(options), std::move(onStatus));
-    return restrictable->dialOnly(filter(), std::move(options), std::move(onStatus));
+    if (restrictable == nullptr) return next_->dial(std::move(options), report);
+    return restrictable->dialOnly(filter(), std::move(options), report);
 }
 
 } // namespace viv

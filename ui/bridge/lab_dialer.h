@@ -13,7 +13,12 @@ namespace viv {
 class LabDialer : public zk::ensemble::Dialer {
   public:
     // If `next` is not a RestrictableDialer, it uses no real ports, and its sessions are not restricted.
-    explicit LabDialer(std::shared_ptr<zk::ensemble::Dialer> next);
+    // `opened` is called on any thread with the ID of a session whenever it has connected.
+    using SessionListener = std::function<void(zk::SessionId session)>;
+    explicit LabDialer(std::shared_ptr<zk::ensemble::Dialer> next, SessionListener opened = {});
+
+    // Returns that function, for the sessions that the console opens without this dialer.
+    const SessionListener& sessionListener() const { return opened_; }
 
     // Sets the client ports of the running servers. At first there are none.
     void setPorts(std::set<std::uint16_t> ports);
@@ -28,6 +33,7 @@ class LabDialer : public zk::ensemble::Dialer {
     struct Ports;
 
     const std::shared_ptr<zk::ensemble::Dialer> next_;
+    const SessionListener opened_;
     const std::shared_ptr<Ports> ports_; // A closing session may outlive this dialer.
 };
 

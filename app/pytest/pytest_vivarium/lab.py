@@ -44,6 +44,10 @@ class Lab:
         status: dict[str, typing.Any] = json.loads(self.command("status", "--json"))
         return status
 
+    def last_requests(self, count: int = 50) -> str:
+        """Returns the latest requests and events of all clients, one on each line."""
+        return self.command("trace", "--last", count)
+
     def leader(self, timeout_seconds: float = 60) -> int:
         """Waits until a leader or a standalone server serves clients, and returns its ID."""
         deadline = time.monotonic() + timeout_seconds

@@ -1,6 +1,9 @@
-"""The fixture `zookeeper`, and its marker."""
+"""The fixture `zookeeper`, its marker, and its section in the report of a failed test."""
 import collections.abc
+import contextlib
 import os
+import subprocess
+import typing
 
 import pytest
 
@@ -8,10 +11,24 @@ from pytest_vivarium.lab import Lab, temporary_lab
 from pytest_vivarium.program import VivariumError
 
 _FIRST_USER = pytest.StashKey[str]()
+_LAB = pytest.StashKey[Lab]()  # An item has it while its lab is running.
 
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "zookeeper(servers): the number of voting servers in the lab of the fixture zookeeper")
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item) -> collections.abc.Generator[None, typing.Any, None]:
+    report = (yield).get_result()
+    if not report.failed or _LAB not in item.stash:
+        return
+
+    try:
+        requests = item.stash[_LAB].last_requests() or "No client has connected."
+    except (VivariumError, subprocess.TimeoutExpired) as error:  # It must not replace the test's own failure.
+        requests = str(error)
+    report.sections.append(("Last ZooKeeper requests", requests))
 
 
 def _marker_servers(servers: int) -> int:
@@ -37,9 +54,8 @@ def zookeeper(request: pytest.FixtureRequest) -> collections.abc.Iterator[Lab]:
     """A new ZooKeeper ensemble for this test, as the nearest vivarium.yaml defines it. By default, it has three servers."""
     marker = request.node.get_closest_marker("zookeeper")
     servers = None if marker is None else _marker_servers(*marker.args, **marker.kwargs)
-    if "VIV_LAB" in os.environ and "ZOOKEEPER_CONNECT" in os.environ:
-        yield _lab_of_run(request, servers)
-        return
-
-    with temporary_lab(request.path.parent, servers) as lab:
+    is_below_run = "VIV_LAB" in os.environ and "ZOOKEEPER_CONNECT" in os.environ
+    with contextlib.nullcontext(_lab_of_run(request, servers)) if is_below_run else temporary_lab(request.path.parent, servers) as lab:
+        request.node.stash[_LAB] = lab
         yield lab
+        del request.node.stash[_LAB]

@@ -1,19 +1,16 @@
 #include "viv/ensemble/ensemble_faults.h"
 
+#include "viv/ensemble/ensemble_trace.h"
 #include "viv/ensemble/fault_targets.h"
 #include "viv/ensemble/fault_text.h"
 
-#include "base/escaping.h"
-#include "control/request_reports.h"
 #include "ensemble/partition.h"
-#include "host/quit.h"
 #include "local/lab.h"
 
 #include <boost/json/serialize.hpp>
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <limits>
 
 namespace zk::viv {
 
@@ -31,7 +28,6 @@ struct FaultArguments {
     std::vector<Sid> serverIds;
 
     std::int64_t delayMs = 0, jitterMs = 0;
-    std::int64_t count = std::numeric_limits<std::int64_t>::max();
     bool off = false, json = false;
 };
 
@@ -65,64 +61,6 @@ int printActiveFaults(const FaultArguments& arguments, ensemble::Ensemble& lab) 
     const std::string text =
         arguments.json ? boost::json::serialize(activeFaultsJson(view)) + "\n" : faultsText(view, true);
     std::cout << (text.empty() ? "No faults are active.\n" : text);
-    return 0;
-}
-
-// Prints the reports, and subtracts the printed requests from `left`. It becomes 0 at the end of the trace.
-void printReports(const std::vector<ensemble::RequestReport>& reports, bool json, std::int64_t& left) {
-    for (const ensemble::RequestReport& report : reports) {
-        if (left == 0) break;
-        if (report.skipped > 0)
-            std::cerr << Core::tr("The trace could not keep up, and skipped %1 {request|requests}.\n",
-                                  report.skipped);
-
-        if (report.request.isEnd()) {
-            std::cout << std::flush;
-            std::cerr << "Session " << hex(report.request.session) << " has ended.\n";
-            left = 0;
-        } else if (report.request.isGap()) {
-            std::cout << std::flush;
-            std::cerr << "Requests may be missing here, because a server's reports were interrupted.\n";
-        } else {
-            std::cout << (json ? escapedJson(
-                                     boost::json::serialize(requestJson(report.request, report.skipped))) +
-                                     "\n"
-                               : requestLine(report.request));
-            --left;
-        }
-    }
-    std::cout << std::flush;
-}
-
-int traceSession(const FaultArguments& arguments, ensemble::Ensemble& lab) {
-    constexpr std::chrono::milliseconds kIdleInterval{20};
-    constexpr int kIntervalsPerCheck = 25;
-    host::Quit quit;
-    const host::EndSignals signals([&quit](int) { quit.request(); });
-    const SessionId session = arguments.sessionIds.front();
-    control::ReportQueue queue;
-    const auto sink = [&queue](const ensemble::TracedRequest& request, std::uint64_t skipped) {
-        queue.put({request, skipped});
-    };
-    ensemble::Subscription tracing;
-    const auto started = local::askAndWait(
-        [&](const auto& done) { tracing = lab.faultInjector()->trace(session, sink, done); });
-    if (!started) return fail(started.error().message());
-    std::cerr << "Tracing session " << hex(session) << ". Press Ctrl+C to stop.\n";
-
-    std::int64_t left = arguments.count;
-    for (int idle = 0; left > 0 && std::cout;) {
-        const std::vector<ensemble::RequestReport> reports = queue.popBatch();
-        printReports(reports, arguments.json, left);
-        if (quit.wait(reports.empty() ? kIdleInterval : std::chrono::milliseconds(0))) break;
-        idle = reports.empty() ? idle + 1 : 0;
-        if (idle < kIntervalsPerCheck) continue;
-
-        idle = 0;
-        const auto sessions = fetchSessions(lab);
-        if (!sessions && std::ranges::all_of(lab.view().servers, &ensemble::ServerView::inferred))
-            return fail(sessions.error().message()); // The lab's process has exited.
-    }
     return 0;
 }
 
@@ -267,18 +205,7 @@ void addFaultCommands(const AddLabCommand& add, const std::string& directory) {
           command("faults", "List the active faults and cut links", printActiveFaults)})
         report->add_flag("--json", arguments->json, "Print the result as one line of JSON");
 
-    CLI::App* const tracing =
-        command("trace", "Print each request of a session until the session ends or Ctrl+C", traceSession);
-    tracing
-        ->add_option("SESSION", arguments->session,
-                     "Session ID in hexadecimal, or the path of an ephemeral znode for its owner")
-        ->required()
-        ->check([](const std::string& word) {
-            return word == "all" ? "A trace follows one session. Specify its ID." : sessionWordProblem(word);
-        });
-    tracing->add_flag("--json", arguments->json, "Print each request as one line of JSON");
-    tracing->add_option("--count", arguments->count, "Exit after this many requests")
-        ->check(CLI::Range(1, std::numeric_limits<int>::max()));
+    addTraceCommand(add, directory);
 
     for (const ensemble::FaultType& type : ensemble::faultTypes()) {
         CLI::App* const fault =

@@ -1,14 +1,9 @@
 #include "viv/ensemble/fault_text.h"
 
-#include "base/characters.h"
 #include "ensemble/partition.h"
-#include "shell/local_time.h"
 
 #include <boost/json/array.hpp>
-#include <fmt/chrono.h>
 #include <fmt/ranges.h>
-
-#include <algorithm>
 
 namespace zk::viv {
 
@@ -18,10 +13,6 @@ namespace {
 
 std::int64_t wholeMs(Duration duration) {
     return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
-}
-
-double fractionalMs(Duration duration) {
-    return std::chrono::duration<double, std::milli>(duration).count();
 }
 
 // Describes the faults of one session, server or link.
@@ -58,12 +49,6 @@ boost::json::object serverFaultJson(const ensemble::Fault& fault) {
     return fields;
 }
 
-// A client can send any bytes as a path, but JSON must be valid UTF-8.
-std::string validUtf8Path(std::string path) {
-    if (!isUtf8(path)) std::ranges::replace_if(path, [](char byte) { return (byte & 0x80) != 0; }, '?');
-    return path;
-}
-
 } // namespace
 
 std::string sessionsText(const std::vector<ensemble::LabSession>& sessions, const ensemble::Faults& faults) {
@@ -76,7 +61,7 @@ std::string sessionsText(const std::vector<ensemble::LabSession>& sessions, cons
         text += row(hex(session.id), session.server ? std::to_string(*session.server) : "-",
                     session.server ? session.address : "disconnected",
                     fmt::format("{} ms", wholeMs(session.timeout)), session.ephemerals,
-                    statusText(faults.ofSession(session.id)));
+                    statusText(faults.ofSession(session.id)) + (session.isConsole ? "  (console)" : ""));
     return text;
 }
 
@@ -90,6 +75,7 @@ boost::json::object sessionsJson(const std::vector<ensemble::LabSession>& sessio
             {"address", session.address},
             {"timeoutMs", wholeMs(session.timeout)},
             {"ephemerals", session.ephemerals},
+            {"console", session.isConsole},
             {"faults", sessionFaultsJson(faults, session.id)}});
     boost::json::object result;
     result["sessions"] = std::move(all);
@@ -150,23 +136,6 @@ boost::json::object activeFaultsJson(const ensemble::EnsembleView& view) {
         for (const std::set<Sid>& side : partition.sides)
             sides.emplace_back(boost::json::array(side.begin(), side.end()));
     return lists;
-}
-
-std::string requestLine(const ensemble::TracedRequest& request) {
-    const auto seconds = static_cast<std::time_t>(request.received.ms / 1000);
-    return fmt::format("{:%H:%M:%S}.{:03}  server {}  {}{}{}  {}  {:.3f} ms  zxid {}{}\n",
-                       shell::localTime(seconds), request.received.ms % 1000, request.server,
-                       request.operation, request.path.empty() ? "" : " ", withoutControls(request.path),
-                       request.result, fractionalMs(request.took), hex(request.zxid),
-                       request.replyLost ? "  response lost" : "");
-}
-
-boost::json::object requestJson(const ensemble::TracedRequest& request, std::uint64_t skipped) {
-    return {{"session", hex(request.session)},          {"server", request.server},
-            {"receivedMs", request.received.ms},        {"operation", request.operation},
-            {"path", validUtf8Path(request.path)},      {"result", request.result},
-            {"durationMs", fractionalMs(request.took)}, {"zxid", hex(request.zxid)},
-            {"replyLost", request.replyLost},           {"skipped", skipped}};
 }
 
 } // namespace zk::viv

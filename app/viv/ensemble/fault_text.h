@@ -1,4 +1,4 @@
-// Formats a lab's sessions, faults and traced requests for viv ensemble. json.md describes the JSON fields.
+// Formats a lab's sessions and faults for viv ensemble. json.md describes the JSON fields.
 #pragma once
 
 #include "ensemble/fault_injector.h"
@@ -17,9 +17,5 @@ boost::json::object sessionsJson(const std::vector<ensemble::LabSession>& sessio
 // true.
 std::string faultsText(const ensemble::EnsembleView& view, bool withLinks);
 boost::json::object activeFaultsJson(const ensemble::EnsembleView& view);
-
-// Returns a line such as "12:00:01.250  server 2  getData /config  OK  0.042 ms  zxid 0x100000003".
-std::string requestLine(const ensemble::TracedRequest& request);
-boost::json::object requestJson(const ensemble::TracedRequest& request, std::uint64_t skipped);
 
 } // namespace zk::viv

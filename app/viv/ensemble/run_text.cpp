@@ -25,6 +25,10 @@ std::string stepAction(const search::Step& step) {
     case search::Step::Type::Reconnected: return "reconnected";
     case search::Step::Type::Expired: return "session expired";
     case search::Step::Type::Omitted: return "...";
+    case search::Step::Type::Disconnected: return "disconnected";
+    case search::Step::Type::Notified:
+        return fmt::format("notified of {} {}", jute::name(step.event),
+                           search::reportable(withoutControls(step.path)));
     case search::Step::Type::Request: break;
     }
     return fmt::format("{}{}{}{}", search::operationName(step.op), step.path.empty() ? "" : " ",
@@ -33,6 +37,7 @@ std::string stepAction(const search::Step& step) {
 }
 
 std::string stepResult(const search::Step& step) {
+    if (step.type == search::Step::Type::Notified && step.fault) return "not delivered";
     if (step.type != search::Step::Type::Request) return {};
     if (step.fault == search::Kind::LoseRequest) return "request lost";
     if (!step.result) return "no response";
@@ -40,15 +45,14 @@ std::string stepResult(const search::Step& step) {
         return "connection closed; may or may not have been processed";
 
     std::string result(step.result == jute::ErrorCode::Ok ? "OK" : jute::name(*step.result));
-    if (!step.created.empty()) result = "created " + search::reportable(step.created);
+    if (!step.created.empty()) result = "created " + search::reportable(withoutControls(step.created));
     return step.fault == search::Kind::LoseReply ? result + "; response lost" : result;
 }
 
 std::string historyText(const search::History& history) {
-    constexpr std::size_t kWidestColumn = 48;
     std::size_t width = 0;
     for (const search::Step& step : history)
-        width = std::max(width, std::min(displayWidth(stepAction(step)), kWidestColumn));
+        width = std::max(width, std::min(displayWidth(stepAction(step)), kWidestActionColumn));
 
     std::vector<std::pair<std::string, int>> lines;
     for (const search::Step& step : history) {

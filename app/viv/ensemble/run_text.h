@@ -5,6 +5,9 @@
 
 namespace zk::viv {
 
+// A history pads its actions to at most this many characters.
+inline constexpr std::size_t kWidestActionColumn = 48;
+
 // Returns the lines of the text, each with the prefix.
 std::string prefixedLines(std::string_view text, std::string_view prefix);
 

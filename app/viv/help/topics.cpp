@@ -63,7 +63,7 @@ constexpr CommandTopic kCommandTopics[] = {
     {"viv ensemble rm", kLabTopic, "viv ensemble rm --lab shop"},
     {"viv ensemble logs", kInspectionTopic, "viv ensemble logs --tail 20 --lab shop"},
     {"viv ensemble sessions", kInspectionTopic, "viv ensemble sessions --lab shop"},
-    {"viv ensemble trace", kInspectionTopic, "viv ensemble trace /leader --lab shop"},
+    {"viv ensemble trace", kInspectionTopic, "viv ensemble trace --last 50 --lab shop"},
     {"viv ensemble faults", kInspectionTopic, "viv ensemble faults --lab shop"},
     {"viv ensemble record", kInspectionTopic, "viv ensemble record election.jsonl --seconds 1 --lab shop"},
     {"viv ensemble kill", kServerTopic, "viv ensemble kill leader --lab shop"},

@@ -319,6 +319,11 @@ void Clients::connect(Connection& connection, std::string_view payload) {
     if (request->sessionId == 0 && !hasRoomForSession())
         return refuse(connection, Core::tr("too many writes are waiting to be committed; check the disks"));
 
+    // After a lab's reset, the check of the zxid below would refuse the client for ever.
+    connection.saysReadOnly = request->readOnly.has_value();
+    if (probe_ != nullptr && request->sessionId != 0 && probe_->wasReset(request->sessionId))
+        return finishOpen(connection, false);
+
     const tree::DataTree& tree = history_.tree();
     // A server that serves in an epoch has all earlier transactions. An Apache leader reports the epoch's
     // first zxid to clients before anything is written in that epoch.
@@ -329,7 +334,6 @@ void Clients::connect(Connection& connection, std::string_view payload) {
                                            hex(request->lastZxidSeen), hex(last)));
 
     connection.seen = request->lastZxidSeen;
-    connection.saysReadOnly = request->readOnly.has_value();
     const auto least = static_cast<std::int32_t>(common_.config.minTimeout().count());
     const auto most = static_cast<std::int32_t>(common_.config.maxTimeout().count());
     connection.timeoutMs = std::min(std::max(request->timeoutMs, least), most);
@@ -411,12 +415,16 @@ void Clients::finishOpen(Connection& connection, bool valid) {
         loginDeadlines_.emplace(common_.now + std::chrono::milliseconds(connection.timeoutMs),
                                 connection.link.id);
     resume(connection);
+    if (probe_ != nullptr)
+        probe_->connected(connection.link, connection.timeoutMs,
+                          !connection.followsEarlierWrites && !connection.sessionDeferred);
     common_.tracer.tell(trace::ClientConnected{connection.session, addressOf(connection.link)});
 }
 
 void Clients::expired(SessionId session) {
     if (Connection* const connection = connectionOf(session))
         refuse(*connection, Core::tr("the client's session has expired"));
+    if (probe_ != nullptr) probe_->expired(session);
 }
 
 } // namespace zk::server

@@ -89,7 +89,10 @@ class Clients {
     void saslStepped(std::uint64_t id, const Result<std::optional<std::string>>& result);
     void setDefaultRealm(std::string realm) { defaultRealm_ = std::move(realm); }
     void closed(ClientLink& link);
-    void setProbe(RequestProbe* probe) { probe_ = probe; }
+    void setProbe(RequestProbe* probe) {
+        probe_ = probe;
+        if (probe != nullptr) probe->attached(watches_);
+    }
 
     // --- Calls from the Role ---
     void serve(Service service);
@@ -195,9 +198,10 @@ class Clients {
     void recordLatency(Connection& connection, ResponseTiming timing);
     void releaseResponses(Connection& connection);
     void countResponse(std::size_t size);
-    void probeResponse(const Connection& connection, std::int32_t xid, Zxid zxid, jute::ErrorCode err) {
+    void probeResponse(const Connection& connection, std::int32_t xid, Zxid zxid, jute::ErrorCode err,
+                       std::int32_t children = 0) {
         if (probe_ != nullptr) [[unlikely]]
-            probe_->answered(connection.link, xid, zxid, err);
+            probe_->answered(connection.link, xid, zxid, err, children);
     }
     void probeCommit(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied);
     // Writes a watch event, unless `acl` does not let the connection read the znode. Every event passes here.
@@ -220,7 +224,7 @@ class Clients {
     const TxnHistory& history_;
     Requests& requests_;
     Word word_;
-    RequestProbe* probe_ = nullptr; // Null unless a lab traces requests or injects faults at them.
+    RequestProbe* probe_ = nullptr; // Null unless the server belongs to a lab.
     Service service_ = Service::Nobody;
     Instant logsRefusalAt_{};          // refuseWithoutQuorum() logs nothing before this time.
     Instant turnsAwayAt_{};            // Without a leader, clients are rejected from this time on.

@@ -54,6 +54,13 @@ std::size_t dataBytes(OpCode op, std::size_t answer) {
     return answer > rest ? answer - rest : 0;
 }
 
+// Returns the number of children that a successful read lists. `body` is the response after its header, and
+// `listed` is the znode if its children are sent later.
+std::int32_t listedChildren(OpCode op, std::string_view body, const tree::Znode* listed) {
+    if (listed != nullptr) return listed->stat().numChildren;
+    return op == OpCode::GetChildren || op == OpCode::GetChildren2 ? jute::Reader(body).i32() : 0;
+}
+
 constexpr std::size_t kHeaderSize = 8; // The size of a request header.
 
 } // namespace
@@ -210,9 +217,12 @@ void Clients::respondToRead(Connection& connection, std::string& out, std::int32
     }
 
     Reply reply(out, way == RequestKind::Ping ? jute::kXidPing : xid, zxid);
+    const std::size_t bodyStart = out.size();
     if (way == RequestKind::Read) err = read(context, op, body, out);
     if (way == RequestKind::Write) err = ErrorCode::MarshallingError;
-    probeResponse(connection, xid, zxid, err);
+    if (probe_ != nullptr) [[unlikely]]
+        probeResponse(connection, xid, zxid, err,
+                      listedChildren(op, std::string_view(out).substr(bodyStart), listed));
     if (listed != nullptr) return beginListing(connection, reply, *listed, op == OpCode::GetChildren2);
 
     if (err != ErrorCode::Ok) reply.fail(err, op == OpCode::MultiRead);
@@ -340,6 +350,10 @@ void Clients::synced(const Origin& origin) {
 
 // This runs before the watch events are written, because they would reveal the result of a lost write.
 void Clients::probeCommit(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied) {
+    // The leader closes an expired session with a request of its own, which has no xid.
+    const bool closesSession = static_cast<OpCode>(header.type) == OpCode::CloseSession;
+    if (closesSession && header.cxid == 0 && origin.connection == 0) probe_->expired(header.clientId);
+
     Connection* const connection = find(origin.connection);
     const ErrorCode err = applied.result.err;
     if (connection == nullptr || connection->stage != Connection::Stage::Open ||
@@ -417,6 +431,8 @@ void Clients::notify(Connection& connection, std::string& out, jute::EventType t
     constexpr std::size_t lengthSize = 4;
     const std::size_t before = out.size();
     writeNotification(out, type, path, zxid);
+    if (probe_ != nullptr) [[unlikely]]
+        probe_->notified(connection.link, type, path);
     watchBytes_ += static_cast<std::int64_t>(out.size() - before - lengthSize);
     ++packetsSent_;
     ++connection.sent;

@@ -22,6 +22,12 @@ SessionIds::SessionIds(Sid server, WallTime start) {
     next_ = static_cast<SessionId>(clock | (static_cast<std::uint64_t>(server) << 56));
 }
 
+bool SessionIds::isOlder(SessionId session, WallTime time) {
+    // An ID has only the lowest 40 bits of the clock. The shift makes the sign of their difference visible.
+    const std::uint64_t difference = (static_cast<std::uint64_t>(session) >> 16) - static_cast<std::uint64_t>(time.ms);
+    return static_cast<std::int64_t>(difference << 24) < 0;
+}
+
 SessionId SessionIds::next() {
     // This number would say that a znode is a container.
     if (next_ == INT64_MIN) ++next_;

@@ -35,6 +35,8 @@ class SessionIds {
   public:
     SessionIds(Sid server, WallTime start);
     SessionId next();
+    // Returns true if the ID comes from a server that was started before `time`.
+    static bool isOlder(SessionId session, WallTime time);
 
   private:
     SessionId next_;

@@ -322,6 +322,20 @@ void Watches::trigger(jute::EventType type, std::string_view path,
         tell(watcher);
 }
 
+void Watches::forEach(WatcherId watcher,
+                      const std::function<void(WatchKind, std::string_view)>& visit) const {
+    const auto known = table_->byId.find(watcher);
+    if (known == table_->byId.end()) return;
+
+    for (Index index = table_->watchers[known->second].first; index != kNone;
+         index = table_->watches[index].nextOfWatcher) {
+        const Watch& watch = table_->watches[index];
+        for (const WatchKind kind :
+             {WatchKind::Data, WatchKind::Child, WatchKind::Persistent, WatchKind::Recursive})
+            if ((watch.kinds & bit(kind)) != 0) visit(kind, table_->paths[watch.path].view());
+    }
+}
+
 void Watches::remove(WatcherId watcher) {
     for (auto known = table_->byId.find(watcher); known != table_->byId.end();
          known = table_->byId.find(watcher))

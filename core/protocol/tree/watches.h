@@ -52,6 +52,9 @@ class Watches {
     void remove(WatcherId watcher);
     void clear();
 
+    // Calls `visit` for each of the connection's watches. The path that was watched last comes first.
+    void forEach(WatcherId watcher, const std::function<void(WatchKind, std::string_view path)>& visit) const;
+
     bool empty() const;
     // Watches in all, as Apache counts them: once for the data and once for the children of a path and a
     // connection.

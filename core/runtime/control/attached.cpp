@@ -188,7 +188,6 @@ class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, priva
         if (std::exchange(linked_, true)) return;
         refusals_ = 0;
         transactions_ = false;
-        faults_.reconnected();
         for (const auto& [id, payload] : std::exchange(held_, {}))
             jute::Writer(out_).bytes(payload);
         stream_->flush();

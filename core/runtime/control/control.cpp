@@ -68,7 +68,6 @@ struct ControlServer::Connection : net::StreamUser {
         return greeted && !behind;
     }
     void drained() override {
-        if (faults) owner.thread_->post([&server = owner, self = id] { server.sendReports(self); });
         if (!std::exchange(behind, false)) return;
         owner.sendView(*this, encodeView(owner.ensemble_.view()));
     }
@@ -237,12 +236,11 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
 void ControlServer::performFault(Connection& connection, std::int64_t id, std::string_view request) {
     // The callbacks may run after this object is destroyed. Its thread then runs no more work.
     if (!connection.faults)
-        connection.faults =
-            std::make_unique<FaultEndpoint>(ensemble_.faultInjector(), serverFaults_,
-                                            [this, thread = std::weak_ptr(thread_), to = connection.id] {
-                                                if (const auto alive = thread.lock())
-                                                    alive->post([this, to] { sendReports(to); });
-                                            });
+        connection.faults = std::make_unique<FaultEndpoint>(
+            ensemble_.faultInjector(), serverFaults_,
+            [this, thread = std::weak_ptr(thread_), to = connection.id](ensemble::LossReport report) {
+                if (const auto alive = thread.lock()) alive->post([this, to, report] { sendReport(to, report); });
+            });
     connection.faults->perform(request,
                                [this, thread = thread_, to = connection.id, id](Result<std::string> body) {
                                    thread->post([this, to, id, body = std::move(body)] {
@@ -252,16 +250,10 @@ void ControlServer::performFault(Connection& connection, std::int64_t id, std::s
                                });
 }
 
-// Sends one batch. The next one follows when the connection has written it.
-void ControlServer::sendReports(std::uint64_t connection) {
+void ControlServer::sendReport(std::uint64_t connection, const ensemble::LossReport& report) {
     const auto found = connections_.find(connection);
-    if (found == connections_.end() || !found->second->out.empty()) return;
-    Connection& receiver = *found->second;
-    for (const ensemble::RequestReport& report : receiver.faults->takeReports())
-        appendFrame(
-            receiver.out,
-            ControlMessage{static_cast<std::int32_t>(ControlWhat::Report), 0, {}, encodeReport(report)});
-    receiver.stream->flush();
+    if (found == connections_.end()) return;
+    say(*found->second, {static_cast<std::int32_t>(ControlWhat::Report), 0, {}, jute::encode(report)});
 }
 
 void ControlServer::sendView(Connection& connection, std::string view) {

@@ -45,7 +45,7 @@ class ControlServer : private ensemble::Observer {
     void accepted(std::unique_ptr<net::Stream> stream);
     void carryOut(std::uint64_t connection, const ControlRequest& request, std::string_view rest);
     void performFault(Connection& connection, std::int64_t id, std::string_view request);
-    void sendReports(std::uint64_t connection);
+    void sendReport(std::uint64_t connection, const ensemble::LossReport& report);
     void sendView(Connection& connection, std::string view);
     void answer(std::uint64_t connection, std::int64_t id, const Sentence& problem, std::string body);
     std::vector<Connection*> followers();

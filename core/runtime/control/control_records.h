@@ -12,7 +12,7 @@
 namespace zk::control {
 
 // Increment this whenever an encoding or the meaning of a number changes.
-inline constexpr std::int32_t kControlVersion = 2;
+inline constexpr std::int32_t kControlVersion = 3;
 inline constexpr std::size_t kControlFrameLimit = 4 * 1024 * 1024;
 
 struct ControlHello {
@@ -47,7 +47,7 @@ struct ControlRequest {
 std::int64_t packLink(const ensemble::Link& link);
 ensemble::Link unpackLink(std::int64_t packed);
 
-// A Report has an encoded RequestReport.
+// A Report has an encoded LossReport.
 enum class ControlWhat : std::int32_t { Answer = 1, View = 2, Event = 3, Report = 4 };
 
 struct ControlMessage {

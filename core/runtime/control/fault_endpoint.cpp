@@ -18,11 +18,8 @@ void respondWithList(const FaultEndpoint::Respond& respond, std::string list) {
 } // namespace
 
 FaultEndpoint::FaultEndpoint(ensemble::FaultInjector* injector, ensemble::ServerFaults* server,
-                             std::function<void()> reportsArrived)
-    : injector_(injector), server_(server),
-      sink_([reports = reports_, wake = std::move(reportsArrived)](ensemble::RequestReport report) {
-          if (reports->put(std::move(report))) wake();
-      }) {}
+                             ensemble::ReportSink sink)
+    : injector_(injector), server_(server), sink_(std::move(sink)) {}
 
 void FaultEndpoint::perform(std::string_view bytes, const Respond& respond) {
     const auto request = jute::decode<FaultRequest>(bytes);
@@ -52,7 +49,19 @@ bool FaultEndpoint::performOnLab(const FaultRequest& request, const Respond& res
         });
         return true;
     case FaultOp::Clear: injector_->clear(done); return true;
-    case FaultOp::Trace: trace(request.subject, request.on, done); return true;
+    case FaultOp::Requests: {
+        const auto after = jute::decode<ensemble::RequestCursor>(request.body);
+        if (!after) return false;
+        injector_->requests(*after, [respond](const Result<ensemble::LabRequests>& requests) {
+            if (!requests) return respond(requests.error());
+            respondWithList(respond, encodeRequests(*requests));
+        });
+        return true;
+    }
+    case FaultOp::MarkConsoleSession:
+        injector_->markConsoleSession(request.subject);
+        done({});
+        return true;
     default: return false;
     }
 }
@@ -66,25 +75,9 @@ bool FaultEndpoint::performOnServer(const FaultRequest& request, const Respond& 
     auto query = decodeQuery(request.body);
     if (request.op != static_cast<std::int32_t>(FaultOp::QuerySessions) || !query) return false;
     server_->querySessions(std::move(*query), [respond](const ensemble::ServerSessions& sessions) {
-        respondWithList(respond, jute::encode(sessions));
+        respondWithList(respond, encodeServerSessions(sessions));
     });
     return true;
-}
-
-void FaultEndpoint::trace(SessionId session, bool on, const ensemble::FaultInjector::Done& done) {
-    if (!on) {
-        traces_.erase(session);
-        return done({});
-    }
-    // The other process distributes the reports, so a second trace of a session is only checked.
-    const bool isFirst = !traces_.contains(session);
-    auto subscription = injector_->trace(
-        session,
-        [sink = sink_, isFirst](const ensemble::TracedRequest& request, std::uint64_t skipped) {
-            if (isFirst) sink({request, skipped});
-        },
-        done);
-    if (isFirst) traces_[session] = std::move(subscription);
 }
 
 } // namespace zk::control

@@ -8,10 +8,13 @@ using ensemble::FaultKind;
 
 namespace {
 
-void visitReport(auto& archive, auto& report) {
-    auto& request = report.request;
-    archive(request.session, request.server, request.received.ms, request.took, request.operation,
-            request.path, request.result, request.zxid, request.replyLost, report.skipped, report.lossTicket);
+template <class Record>
+Result<Record> decodeFaultRecord(std::string_view bytes) {
+    FieldReader in(bytes);
+    Record record;
+    in(record);
+    if (!in.ok()) return jute::malformed(Record::kName, in.offset());
+    return record;
 }
 
 } // namespace
@@ -62,21 +65,13 @@ Result<ensemble::Faults> decodeFaults(std::string_view bytes) {
 }
 
 std::string encodePlan(const ensemble::FaultPlan& plan) {
-    std::string bytes;
-    FieldWriter out(bytes);
-    out.each(plan.sessions,
-             [&](const auto& one) { out(one.first, one.second.lossTicket, one.second.traced); });
-    out(encodeFaults(plan.faults));
-    return bytes;
+    return encodeFields(plan.lossTickets, plan.resetAtMs, encodeFaults(plan.faults));
 }
 
 Result<ensemble::FaultPlan> decodePlan(std::string_view bytes) {
     FieldReader in(bytes);
     ensemble::FaultPlan plan;
-    for (std::int32_t left = in.count(); left > 0 && in.ok(); --left) {
-        ensemble::SessionPlan& session = plan.sessions[in.i64()];
-        in(session.lossTicket, session.traced);
-    }
+    in(plan.lossTickets, plan.resetAtMs);
 
     auto faults = decodeFaults(in.ustring());
     if (!in.ok() || !faults) return jute::malformed("FaultPlan", in.offset());
@@ -86,16 +81,20 @@ Result<ensemble::FaultPlan> decodePlan(std::string_view bytes) {
 
 // An action of 0 means none.
 std::string encodeQuery(const ensemble::SessionQuery& query) {
-    return encodeFields(query.sessions, query.action.value_or(FaultKind()));
+    return encodeFields(query.sessions, query.action.value_or(FaultKind()), query.requestsAfter.has_value(),
+                        query.requestsAfter.value_or(ensemble::RequestCursor()));
 }
 
 Result<ensemble::SessionQuery> decodeQuery(std::string_view bytes) {
     FieldReader in(bytes);
     ensemble::SessionQuery query;
     FaultKind action{};
-    in(query.sessions, action);
+    bool wantsRequests = false;
+    ensemble::RequestCursor cursor;
+    in(query.sessions, action, wantsRequests, cursor);
     if (!in.ok()) return jute::malformed("SessionQuery", in.offset());
     if (action != FaultKind()) query.action = action;
+    if (wantsRequests) query.requestsAfter = cursor;
     return query;
 }
 
@@ -111,19 +110,20 @@ Result<std::vector<ensemble::LabSession>> decodeSessions(std::string_view bytes)
     return sessions;
 }
 
-std::string encodeReport(const ensemble::RequestReport& report) {
-    std::string bytes;
-    FieldWriter out(bytes);
-    visitReport(out, report);
-    return bytes;
+std::string encodeServerSessions(const ensemble::ServerSessions& sessions) {
+    return encodeFields(sessions);
 }
 
-Result<ensemble::RequestReport> decodeReport(std::string_view bytes) {
-    FieldReader in(bytes);
-    ensemble::RequestReport report;
-    visitReport(in, report);
-    if (!in.ok()) return jute::malformed("RequestReport", in.offset());
-    return report;
+Result<ensemble::ServerSessions> decodeServerSessions(std::string_view bytes) {
+    return decodeFaultRecord<ensemble::ServerSessions>(bytes);
+}
+
+std::string encodeRequests(const ensemble::LabRequests& requests) {
+    return encodeFields(requests);
+}
+
+Result<ensemble::LabRequests> decodeRequests(std::string_view bytes) {
+    return decodeFaultRecord<ensemble::LabRequests>(bytes);
 }
 
 } // namespace zk::control

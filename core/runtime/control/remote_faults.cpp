@@ -1,36 +1,22 @@
 #include "control/remote_faults.h"
 
-#include "net/clock.h"
-
 namespace zk::control {
 
 namespace {
 
-FaultRequest faultRequest(FaultOp op, std::int64_t subject = 0, bool on = false) {
-    return {static_cast<std::int32_t>(op), subject, 0, on, 0, 0, {}};
+FaultRequest faultRequest(FaultOp op, std::int64_t subject = 0) {
+    return {static_cast<std::int32_t>(op), subject, 0, false, 0, 0, {}};
 }
-
-void ignoreFaultResponse(const Result<std::string>&) {}
 
 } // namespace
 
-RemoteFaults::RemoteFaults(Send send) : send_(std::move(send)), subscribers_([this] { endUnusedTraces(); }) {}
-
-void RemoteFaults::reconnected() {
-    for (const SessionId session : subscribers_.sessions())
-        subscribers_.deliver({ensemble::TracedRequest::gap(session, 0, net::wallNow())});
-
-    const std::lock_guard lock(mutex_);
-    for (const SessionId session : traced_)
-        send_(faultRequest(FaultOp::Trace, session, true), ignoreFaultResponse);
-}
+RemoteFaults::RemoteFaults(Send send) : send_(std::move(send)) {}
 
 void RemoteFaults::received(std::string_view bytes) {
-    auto report = decodeReport(bytes);
+    const auto report = jute::decode<ensemble::LossReport>(bytes);
     if (!report) return;
-    subscribers_.deliver(*report);
     const std::lock_guard lock(mutex_);
-    if (sink_) sink_(std::move(*report));
+    if (sink_) sink_(*report);
 }
 
 void RemoteFaults::sendRequest(const FaultRequest& request, Done done) {
@@ -55,21 +41,18 @@ void RemoteFaults::clear(Done done) {
     sendRequest(faultRequest(FaultOp::Clear), std::move(done));
 }
 
-ensemble::Subscription RemoteFaults::trace(SessionId session, TraceSink request, Done started) {
-    auto subscription = subscribers_.add(session, std::move(request));
-    const std::lock_guard lock(mutex_);
-    traced_.insert(session);
-    sendRequest(faultRequest(FaultOp::Trace, session, true), std::move(started));
-    return subscription;
+void RemoteFaults::requests(ensemble::RequestCursor after,
+                            std::function<void(Result<ensemble::LabRequests>)> done) {
+    FaultRequest request = faultRequest(FaultOp::Requests);
+    request.body = jute::encode(after);
+    send_(request, [done = std::move(done)](const Result<std::string>& body) {
+        if (!body) return done(body.error());
+        done(decodeRequests(*body));
+    });
 }
 
-// TraceSubscribers holds its lock during this call, so no subscriber can be added in the meantime.
-void RemoteFaults::endUnusedTraces() {
-    const std::set<SessionId> wanted = subscribers_.sessions();
-    const std::lock_guard lock(mutex_);
-    for (const SessionId session : traced_)
-        if (!wanted.contains(session)) send_(faultRequest(FaultOp::Trace, session), ignoreFaultResponse);
-    std::erase_if(traced_, [&](SessionId session) { return !wanted.contains(session); });
+void RemoteFaults::markConsoleSession(SessionId session) {
+    sendRequest(faultRequest(FaultOp::MarkConsoleSession, session), [](const Sentence&) {});
 }
 
 void RemoteFaults::setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sink,
@@ -85,10 +68,14 @@ void RemoteFaults::querySessions(ensemble::SessionQuery query,
                                  std::function<void(ensemble::ServerSessions)> done) {
     FaultRequest request = faultRequest(FaultOp::QuerySessions);
     request.body = encodeQuery(query);
-    send_(request, [done = std::move(done)](const Result<std::string>& body) {
-        if (!body) return done({});
-        auto sessions = jute::decode<ensemble::ServerSessions>(*body);
-        done(sessions ? std::move(*sessions) : ensemble::ServerSessions());
+    send_(request, [after = query.requestsAfter, done = std::move(done)](const Result<std::string>& body) {
+        if (body) {
+            if (auto sessions = decodeServerSessions(*body)) return done(std::move(*sessions));
+        }
+
+        ensemble::ServerSessions none;
+        none.requests.next = after.value_or(ensemble::RequestCursor());
+        done(std::move(none));
     });
 }
 

@@ -3,7 +3,8 @@
 #pragma once
 
 #include "control/fault_records.h"
-#include "control/request_reports.h"
+
+#include <mutex>
 
 namespace zk::control {
 
@@ -16,16 +17,15 @@ class RemoteFaults final : public ensemble::FaultInjector, public ensemble::Serv
 
     explicit RemoteFaults(Send send);
 
-    // Restarts the traces, which end with a control connection, and marks the gap in each. Call it when the
-    // connection is restored.
-    void reconnected();
-    // Passes on an encoded RequestReport from the other process.
+    // Passes on an encoded LossReport from the other process.
     void received(std::string_view bytes);
 
     void sessions(std::function<void(Result<std::vector<ensemble::LabSession>>)> done) override;
     void inject(ensemble::Fault fault, Done done) override;
     void clear(Done done) override;
-    ensemble::Subscription trace(SessionId session, TraceSink request, Done started) override;
+    void requests(ensemble::RequestCursor after,
+                  std::function<void(Result<ensemble::LabRequests>)> done) override;
+    void markConsoleSession(SessionId session) override;
 
     void setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sink, std::function<void()> done) override;
     void querySessions(ensemble::SessionQuery query,
@@ -33,13 +33,10 @@ class RemoteFaults final : public ensemble::FaultInjector, public ensemble::Serv
 
   private:
     void sendRequest(const FaultRequest& request, Done done);
-    void endUnusedTraces();
 
     const Send send_;
-    std::mutex mutex_; // Guards the next two fields, and keeps the trace requests in their order.
-    std::set<SessionId> traced_;
+    std::mutex mutex_; // Guards sink_.
     ensemble::ReportSink sink_;
-    TraceSubscribers subscribers_; // Declared last, because it calls endUnusedTraces() until it is destroyed.
 };
 
 } // namespace zk::control

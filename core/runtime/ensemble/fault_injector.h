@@ -7,6 +7,8 @@
 #pragma once
 
 #include "ensemble/ensemble.h"
+#include "ensemble/request_log.h"
+#include "tree/watches.h"
 
 namespace zk::ensemble {
 
@@ -17,41 +19,49 @@ struct LabSession {
     std::string address;       // The client's address and port. Empty if it is disconnected.
     Duration timeout{};        // The negotiated session timeout.
     std::int64_t ephemerals = 0;
-    ZK_FIELDS(LabSession, id, server, address, timeout, ephemerals);
+    bool isConsole = false; // See FaultInjector::markConsoleSession().
+    ZK_FIELDS(LabSession, id, server, address, timeout, ephemerals, isConsole);
 };
 
-// One completed request of a traced session. Pings are not traced.
-struct TracedRequest {
+// A lab lists at most this many watches. It counts all of them.
+inline constexpr std::size_t kListedWatches = 1000;
+
+struct ClientWatch {
+    tree::WatchKind kind = tree::WatchKind::Data;
+    std::string path;
+    ZK_FIELDS(ClientWatch, kind, path);
+};
+
+// A session as the request history shows it.
+struct LabClient {
+    enum class State : std::int32_t {
+        Connected,
+        Disconnected,
+        Closed,
+        Expired,
+        Ended // The session no longer exists, and the history does not show why.
+    };
+
+    // Applications are numbered from 1 in the order of their first records, and the console's sessions from
+    // -1 downwards. A number is never used again while the lab's process runs.
+    std::int32_t number = 0;
     SessionId session = 0;
-    Sid server = 0;
-    WallTime received;
-    Duration took{};       // The server took this long from receiving the request to having the response.
-    std::string operation; // This is ZooKeeper's name, such as "getData" or "multi".
-    std::string path;      // A multi has the path of its first operation. The path may be empty.
-    std::string result;    // "OK", or ZooKeeper's name for the error, such as "NoNode".
-    Zxid zxid;             // The zxid in the response.
-    bool replyLost =
-        false; // True if the server had a response, but the connection closed before it was sent.
+    State state = State::Disconnected;
+    std::optional<Sid> server = {}; // It is set while a server has a connection of the session.
+    std::string address = {};       // The address of the last known connection, or an empty text.
+    std::int64_t watchCount = 0;
+    std::vector<ClientWatch> watches = {}; // These are set on `server` now. See kListedWatches.
+    ZK_FIELDS(LabClient, number, session, state, server, address, watchCount, watches);
 
-    // Returns a marker for a place in the trace where an unknown number of requests may be missing, because
-    // the reports of `server` were interrupted. If `server` is 0, those of all servers were.
-    static TracedRequest gap(SessionId session, Sid server, WallTime at) {
-        TracedRequest marker;
-        marker.session = session;
-        marker.server = server;
-        marker.received = at;
-        return marker;
-    }
-    // Returns true if this is such a marker, and not a request.
-    bool isGap() const { return operation.empty() && result.empty() && !isEnd(); }
+    bool isConsole() const { return number < 0; }
+    bool hasEnded() const { return state != State::Connected && state != State::Disconnected; }
+};
 
-    // Returns the last entry of a trace: the session has ended, and all its requests have been reported.
-    static TracedRequest end(SessionId session, WallTime at) { return gap(session, kEndOfTrace, at); }
-    // Returns true if this is that entry, and not a request.
-    bool isEnd() const { return server == kEndOfTrace; }
-
-  private:
-    static constexpr Sid kEndOfTrace = -1;
+// One read of a lab's request history.
+struct LabRequests {
+    RequestPage page;
+    std::vector<LabClient> clients; // The applications are first. See kListedEndedClients.
+    ZK_FIELDS(LabRequests, page, clients);
 };
 
 class FaultInjector {
@@ -69,13 +79,11 @@ class FaultInjector {
     // Ends all faults and restores all cut links. Stopped and paused servers stay as they are.
     virtual void clear(Done done) = 0;
 
-    // Reports each request of the session until the subscription is destroyed, on any server. `started` is
-    // called once the servers are tracing. `request` is called on the lab's threads and must not block. If
-    // it cannot keep up, requests are left out, and `skipped` counts those since the previous call. If
-    // their number is unknown, `request` receives a TracedRequest::gap(). Only TracedRequest::end() shows
-    // that the trace is complete, because a server can still hold requests of a session that has ended.
-    using TraceSink = std::function<void(const TracedRequest& request, std::uint64_t skipped)>;
-    [[nodiscard]] virtual Subscription trace(SessionId session, TraceSink request, Done started) = 0;
+    // Reads the history of all clients after the cursor, and their present state. It includes every response
+    // that has been sent, unless a server's process does not respond. Fails if the lab's process has exited.
+    virtual void requests(RequestCursor after, std::function<void(Result<LabRequests>)> done) = 0;
+    // Declares that a session belongs to the console, so that lists can hide it.
+    virtual void markConsoleSession(SessionId session) = 0;
 };
 
 } // namespace zk::ensemble

@@ -4,7 +4,7 @@
 //
 // A response is lost in three steps, so that a client that reconnects at once cannot lose a second one:
 //
-//  1. The server drops the response and reports the plan's `lossTicket`. It keeps the connection open.
+//  1. The server drops the response and reports the plan's ticket. It keeps the connection open.
 //  2. The injector ends FaultKind::LoseReply on all servers.
 //  3. The injector clears the ticket, and the server closes the connection.
 #pragma once
@@ -14,46 +14,37 @@
 
 namespace zk::ensemble {
 
-// A SessionPlan specifies what a server must report about one session.
-struct SessionPlan {
-    std::int64_t lossTicket = 0; // Identifies one FaultKind::LoseReply until its last step. Otherwise 0.
-    bool traced = false;
-
-    bool operator==(const SessionPlan&) const = default;
-};
-
 // In a FaultPlan, this value replaces the ID of the server that receives the plan.
 inline constexpr Sid kThisServer = -1;
 
 // All faults that one server applies.
 struct FaultPlan {
     Faults faults; // These are the faults of all sessions, of kThisServer, and of its links.
-    std::map<SessionId, SessionPlan> sessions = {};
+    // A ticket identifies one FaultKind::LoseReply until its last step.
+    std::map<SessionId, std::int64_t> lossTickets = {};
+    // When the data of all servers was last wiped, or 0. The clients of older sessions are told that those
+    // have expired.
+    std::int64_t resetAtMs = 0;
     std::shared_ptr<RequestInterceptor> interceptor = {}; // It is not sent to other processes.
 
     bool operator==(const FaultPlan&) const = default;
 };
 
-// A completed request of a traced session, or the notice that FaultKind::LoseReply has dropped a response.
-struct RequestReport {
-    TracedRequest request;
-    std::uint64_t skipped = 0;   // The number of the session's reports that were left out before this one.
-    std::int64_t lossTicket = 0; // If it is not 0, the report must reach the injector.
-
-    // Returns such a notice. It is not part of a trace.
-    static RequestReport loss(SessionId session, std::int64_t ticket) {
-        return {TracedRequest::gap(session, 0, {}), 0, ticket};
-    }
-    // Returns true if this is such a notice.
-    bool isLoss() const { return lossTicket != 0 && request.isGap(); }
+// The notice that FaultKind::LoseReply has dropped a response.
+struct LossReport {
+    SessionId session = 0;
+    std::int64_t ticket = 0;
+    ZK_FIELDS(LossReport, session, ticket);
 };
-using ReportSink = std::function<void(RequestReport report)>;
+using ReportSink = std::function<void(LossReport report)>;
 
 struct SessionQuery {
     std::set<SessionId> sessions; // If it is empty, all sessions are listed.
     // A fault with FaultSetting::Once. It applies to `sessions` after they are listed, unless the server is
     // paused.
     std::optional<FaultKind> action = {};
+    // If this is set, the response has the server's records after it, and the watches of each connection.
+    std::optional<RequestCursor> requestsAfter = {};
 
     bool operator==(const SessionQuery&) const = default;
 };
@@ -70,7 +61,9 @@ struct ServerSessions {
         SessionId session = 0;
         std::string address;
         std::int64_t acceptedMs = 0; // Milliseconds since 1970.
-        ZK_FIELDS(Connection, session, address, acceptedMs);
+        std::int64_t watchCount = 0;
+        std::vector<ClientWatch> watches = {};
+        ZK_FIELDS(Connection, session, address, acceptedMs, watchCount, watches);
     };
 
     bool serving = false, paused = false;
@@ -79,7 +72,8 @@ struct ServerSessions {
     Zxid zxid;
     std::vector<Session> sessions; // The sessions are sorted by ID.
     std::vector<Connection> connections;
-    ZK_FIELDS(ServerSessions, serving, paused, leads, epoch, zxid, sessions, connections);
+    RequestPage requests; // A server keeps its records while it is stopped.
+    ZK_FIELDS(ServerSessions, serving, paused, leads, epoch, zxid, sessions, connections, requests);
 };
 
 // Every call may be made from any thread and returns immediately. Calls take effect in order, also while the

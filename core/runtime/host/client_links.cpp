@@ -32,7 +32,7 @@ struct FaultyPath {
     DelayLine line;
     std::deque<SessionProbe::Mark> lineMarks; // There is one mark for each message in `line`.
     std::string wire;
-    SessionProbe::Mark wireMark = 0;
+    SessionProbe::Mark wireMark;
 };
 
 struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
@@ -62,6 +62,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
             if (!faulty && session == 0) applyFaults(resumedSession(bytes));
             if (isStalled()) return 0;
         }
+        if (owner.probe_.isRecording()) owner.probe_.readClocks();
         return owner.turn_.node().received(*this, bytes);
     }
 
@@ -144,7 +145,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     }
 
     void drained() override {
-        if (owner.hasFaults_) [[unlikely]]
+        if (owner.probe_.isRecording())
             owner.probe_.sent(*this, faulty ? faulty->wireMark : owner.probe_.outputMark(*this));
         faulty ? forwardOutput() : outputTaken();
     }
@@ -192,7 +193,7 @@ ClientLinks::ClientLinks(Turn& turn, net::Loop& loop, Doors doors, const config:
     : turn_(turn), loop_(loop), frameLimit_(config.jutemaxbuffer), limits_(config.buffers),
       doors_(std::move(doors)) {}
 
-// After a crash, connections remain. Their unanswered writes may still be committed, so a trace needs them.
+// After a crash, connections remain. Their unanswered writes may still be committed, so they are recorded.
 ClientLinks::~ClientLinks() {
     for (const auto& [id, connection] : connections_)
         probe_.closed(*connection);
@@ -338,12 +339,16 @@ std::vector<ClientLinks::Connection*> ClientLinks::allConnections() const {
     return all;
 }
 
-void ClientLinks::setFaults(Sid sid, const ensemble::FaultPlan& plan, ensemble::ReportSink sink) {
+void ClientLinks::recordInto(ensemble::RequestLog& log, Sid sid) {
+    probe_.recordInto(log, sid);
+    turn_.node().setProbe(&probe_);
+}
+
+void ClientLinks::setFaults(const ensemble::FaultPlan& plan, ensemble::ReportSink sink) {
     const bool affectsSessions =
-        plan.interceptor || !plan.sessions.empty() || !plan.faults.bySession().empty();
+        plan.interceptor || !plan.lossTickets.empty() || !plan.faults.bySession().empty();
+    probe_.setPlan(plan, std::move(sink));
     if (!std::exchange(hasFaults_, affectsSessions) && !affectsSessions) return;
-    probe_.setPlan(sid, plan, std::move(sink));
-    turn_.node().setProbe(probe_.isNeeded() ? &probe_ : nullptr);
     for (Connection* const connection : allConnections()) {
         const bool wasStalled = connection->isStalled();
         connection->applyFaults(connection->faulty ? connection->faulty->session : connection->session);
@@ -354,12 +359,16 @@ void ClientLinks::setFaults(Sid sid, const ensemble::FaultPlan& plan, ensemble::
 }
 
 std::vector<ensemble::ServerSessions::Connection>
-ClientLinks::connectionsOf(const std::set<SessionId>& sessions) const {
+ClientLinks::connectionsOf(const std::set<SessionId>& sessions, bool withWatches) const {
     std::vector<ensemble::ServerSessions::Connection> found;
+    std::size_t roomForWatches = ensemble::kListedWatches;
     for (const auto& [id, link] : connections_) {
-        const bool isInUse = !link->closing || probe_.hasUnsentResponses(*link);
-        if (link->session != 0 && isInUse && (sessions.empty() || sessions.contains(link->session)))
-            found.push_back({link->session, hostAndPort(link->address, link->port), link->acceptedAt.ms});
+        const bool isInUse = !link->closing || probe_.hasUnrecordedRequests(*link);
+        const bool isWanted = sessions.empty() || sessions.contains(link->session);
+        if (link->session == 0 || !isInUse || !isWanted) continue;
+
+        found.push_back({link->session, hostAndPort(link->address, link->port), link->acceptedAt.ms});
+        if (withWatches) probe_.listWatches(*link, found.back(), roomForWatches);
     }
     return found;
 }

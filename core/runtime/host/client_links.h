@@ -46,12 +46,14 @@ class ClientLinks {
     // Until when the next request of a client that has been answered is worth to be looked for awake.
     Instant awakeUntil() const { return awakeUntil_; }
 
+    // Records all further requests in the log. Call it before the first connection is accepted.
+    void recordInto(ensemble::RequestLog& log, Sid sid);
     // Replaces the faults of sessions, for current and future connections. See SessionProbe::setPlan().
-    void setFaults(Sid sid, const ensemble::FaultPlan& plan, ensemble::ReportSink sink);
+    void setFaults(const ensemble::FaultPlan& plan, ensemble::ReportSink sink);
     // Returns the connections of these sessions, or of all sessions if the set is empty. A connection that is
-    // closing is included only while a trace waits for its responses.
+    // closing is included only while it has requests that are not recorded yet.
     std::vector<ensemble::ServerSessions::Connection>
-    connectionsOf(const std::set<SessionId>& sessions) const;
+    connectionsOf(const std::set<SessionId>& sessions, bool withWatches) const;
     // Closes the session's connections at once.
     void disconnect(SessionId session);
 

@@ -138,6 +138,7 @@ struct Host::Impl : trace::Sink {
         if (!started) return fail(started.error().sentence(), done);
         run = std::move(*started);
         run->cutOff(cuts);
+        if (requests) run->recordInto(*requests);
         run->setFaults(faults, reportSink);
         problem = {};
         run->finishTurn();
@@ -243,6 +244,7 @@ struct Host::Impl : trace::Sink {
     HostView view;
 
     // The host's thread only:
+    std::optional<ensemble::RequestLog> requests; // Empty unless the server belongs to a lab.
     std::unique_ptr<Run> run;
     std::unique_ptr<SnapshotWatch> snapshotWatch; // Null unless `run` has its data on a disk.
     CutPeers cuts;
@@ -309,6 +311,10 @@ void Host::cutOff(CutPeers peers, Done done) {
     });
 }
 
+void Host::recordRequests() {
+    impl_->request([impl = impl_.get()] { impl->requests.emplace(); });
+}
+
 void Host::setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sink, std::function<void()> done) {
     impl_->request(
         [impl = impl_.get(), plan = std::move(plan), sink = std::move(sink), done = std::move(done)] {
@@ -321,10 +327,10 @@ void Host::setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sink, std::f
 
 void Host::querySessions(ensemble::SessionQuery query, std::function<void(ensemble::ServerSessions)> done) {
     impl_->request([impl = impl_.get(), query = std::move(query), done = std::move(done)] {
-        if (!impl->run) return done({});
-        ensemble::ServerSessions list = impl->run->listSessions(query.sessions);
+        ensemble::ServerSessions list = impl->run ? impl->run->listSessions(query) : ensemble::ServerSessions();
         list.paused = impl->paused;
-        if (!impl->paused) impl->run->actOnSessions(query);
+        if (query.requestsAfter) list.requests = impl->requests.value().read(*query.requestsAfter);
+        if (impl->run && !impl->paused) impl->run->actOnSessions(query);
         done(std::move(list));
     });
 }

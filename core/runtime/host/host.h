@@ -63,6 +63,8 @@ class Host {
     void workAtRest(std::function<Result<server::AtRestResult>()> work, Done done);
     // From now on its links to these servers are cut and no others, also when it starts anew.
     void cutOff(CutPeers peers, Done done);
+    // Makes all later runs record their requests. The two functions below need that.
+    void recordRequests();
     // These implement ensemble::ServerFaults for a lab. A paused server applies the plan when it resumes.
     void setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sink, std::function<void()> done);
     void querySessions(ensemble::SessionQuery query, std::function<void(ensemble::ServerSessions)> done);

@@ -31,9 +31,10 @@ class Run : public Turn {
     // The end of a turn: carries out what the node asks for.
     void finishTurn();
     void cutOff(const CutPeers& peers);
-    // These are in run_faults.cpp; see ensemble::ServerFaults. An empty `wanted` lists all sessions.
+    // These are in run_faults.cpp; see ensemble::ServerFaults.
+    void recordInto(ensemble::RequestLog& log);
     void setFaults(const ensemble::FaultPlan& plan, const ensemble::ReportSink& sink);
-    ensemble::ServerSessions listSessions(const std::set<SessionId>& wanted) const;
+    ensemble::ServerSessions listSessions(const ensemble::SessionQuery& query) const;
     void actOnSessions(const ensemble::SessionQuery& query);
     // Says goodbye and waits until everything is durable. Then the run is to be destroyed.
     void stop();

@@ -5,6 +5,10 @@ namespace zk::host {
 
 using ensemble::FaultKind;
 
+void Run::recordInto(ensemble::RequestLog& log) {
+    clients_->recordInto(log, config_.self.value_or(1));
+}
+
 void Run::setFaults(const ensemble::FaultPlan& plan, const ensemble::ReportSink& sink) {
     PeerDelays delayTo, delayFrom;
     for (const ensemble::Fault& fault : plan.faults) {
@@ -15,10 +19,11 @@ void Run::setFaults(const ensemble::FaultPlan& plan, const ensemble::ReportSink&
     disk_.setSyncDelay(plan.faults.find(FaultKind::SlowDisk, ensemble::kThisServer).delay);
     if (elections_) elections_->setDelays(delayFrom);
     if (quorums_) quorums_->setDelays(delayTo, delayFrom);
-    clients_->setFaults(config_.self.value_or(1), plan, sink);
+    clients_->setFaults(plan, sink);
 }
 
-ensemble::ServerSessions Run::listSessions(const std::set<SessionId>& wanted) const {
+ensemble::ServerSessions Run::listSessions(const ensemble::SessionQuery& query) const {
+    const std::set<SessionId>& wanted = query.sessions;
     ensemble::ServerSessions list;
     list.serving = node_->serving();
     if (!list.serving) return list;
@@ -30,7 +35,7 @@ ensemble::ServerSessions Run::listSessions(const std::set<SessionId>& wanted) co
     for (const auto& [session, timeoutMs] : tree.sessions())
         if (wanted.empty() || wanted.contains(session))
             list.sessions.push_back({session, timeoutMs, std::ssize(tree.ephemerals(session))});
-    list.connections = clients_->connectionsOf(wanted);
+    list.connections = clients_->connectionsOf(wanted, query.requestsAfter.has_value());
     return list;
 }
 

@@ -1,6 +1,9 @@
 #include "host/session_probe.h"
 
+#include "base/address.h"
 #include "net/clock.h"
+#include "server/sessions.h"
+#include "tree/watches.h"
 
 #include <algorithm>
 #include <utility>
@@ -63,161 +66,267 @@ bool requestsWatch(jute::OpCode op, std::string_view body) {
     return endsWithFlag && !body.empty() && body.back() != 0;
 }
 
-} // namespace
+// Returns the CreateMode or the AddWatchMode of a request, or 0. Both are at the end of the body.
+std::int32_t requestedMode(jute::OpCode op, std::string_view body) {
+    using enum jute::OpCode;
+    const bool endsWithMode = op == Create || op == Create2 || op == CreateContainer || op == AddWatch;
+    if (!endsWithMode && op != CreateTtl) return 0;
 
-void SessionProbe::setPlan(Sid sid, ensemble::FaultPlan plan, ensemble::ReportSink sink) {
-    sid_ = sid;
-    plan_ = std::move(plan);
-    sink_ = std::move(sink);
-    std::erase_if(connections_, [this](const auto& entry) { return !isProbed(entry.first->session); });
+    const std::size_t fromEnd = sizeof(std::int32_t) + (op == CreateTtl ? sizeof(std::int64_t) : 0);
+    return body.size() < fromEnd ? 0 : jute::Reader(body.substr(body.size() - fromEnd)).i32();
 }
 
-ensemble::SessionPlan SessionProbe::planOf(SessionId session) const {
-    const auto found = plan_.sessions.find(session);
-    return found == plan_.sessions.end() ? ensemble::SessionPlan() : found->second;
+void assignPath(std::string& target, std::string_view path) {
+    if (path.size() <= ensemble::kRecordedPathBytes)
+        target.assign(path);
+    else
+        target = shortened(path, ensemble::kRecordedPathBytes);
+}
+
+} // namespace
+
+void SessionProbe::recordInto(ensemble::RequestLog& log, Sid sid) {
+    log_ = &log;
+    sid_ = sid;
+}
+
+void SessionProbe::setPlan(ensemble::FaultPlan plan, ensemble::ReportSink sink) {
+    plan_ = std::move(plan);
+    sink_ = std::move(sink);
+}
+
+void SessionProbe::readClocks() {
+    now_ = net::now();
+    wall_ = net::wallNow();
+}
+
+SessionProbe::Connection& SessionProbe::connectionOf(const server::ClientLink& link) {
+    if (latest_.first != &link) latest_ = {&link, &connections_[&link]};
+    return *latest_.second;
+}
+
+const SessionProbe::Connection* SessionProbe::find(const server::ClientLink& link) const {
+    const auto found = connections_.find(&link);
+    return found == connections_.end() ? nullptr : &found->second;
+}
+
+std::int64_t SessionProbe::lossTicketOf(SessionId session) const {
+    const auto found = plan_.lossTickets.find(session);
+    return found == plan_.lossTickets.end() ? 0 : found->second;
 }
 
 bool SessionProbe::holdsOutput(const server::ClientLink& link) const {
-    const auto found = connections_.find(&link);
-    return found != connections_.end() && found->second.isCutOff && !link.closing;
+    const Connection* const connection = find(link);
+    return connection != nullptr && connection->isCutOff && !link.closing;
 }
 
 bool SessionProbe::postponesClose(const server::ClientLink& link) const {
-    const auto found = connections_.find(&link);
-    return found != connections_.end() && found->second.lossTicket != 0 &&
-           found->second.lossTicket == planOf(link.session).lossTicket;
+    const Connection* const connection = find(link);
+    return connection != nullptr && connection->lossTicket != 0 &&
+           connection->lossTicket == lossTicketOf(link.session);
 }
 
 // The node responds in the order of the requests, so a result waits for all earlier requests.
 SessionProbe::Mark SessionProbe::outputMark(const server::ClientLink& link) const {
-    const auto found = connections_.find(&link);
-    if (found == connections_.end() || link.listing) return 0;
+    const Connection* const connection = find(link);
+    if (connection == nullptr || link.listing) return {};
 
-    const Connection& connection = found->second;
-    const Mark unanswered =
-        connection.requests.empty() ? nextPosition_ : connection.requests.front().position;
-    return std::min(unanswered, connection.dropped.value_or(unanswered));
+    const std::int64_t answered = connection->firstUnanswered;
+    return {std::min(answered, connection->dropped.value_or(answered)), connection->notifications.end()};
 }
 
 void SessionProbe::sent(const server::ClientLink& link, Mark mark) {
-    const auto found = connections_.find(&link);
-    if (found == connections_.end()) return;
+    if (mark.responses == 0 && mark.notifications == 0) return;
 
-    Connection& connection = found->second;
-    while (!connection.unreported.empty() && connection.unreported.begin()->first < mark)
-        reportOldest(connection);
+    Connection& connection = connectionOf(link);
+    for (auto& requests = connection.requests; requests.first() < mark.responses; requests.pop())
+        log_->add(requests[requests.first()].record);
+    for (auto& events = connection.notifications; events.first() < mark.notifications; events.pop())
+        log_->add(events[events.first()]);
 }
 
 void SessionProbe::closed(const server::ClientLink& link) {
-    const auto found = connections_.find(&link);
-    if (found == connections_.end()) return;
+    if (find(link) == nullptr) return;
+    Connection& connection = connectionOf(link);
+    readClocks();
 
-    Connection& connection = found->second;
-    for (auto& [position, request] : connection.unreported)
-        request.replyLost = true;
-    for (Request& request : connection.requests)
-        complete(link, std::move(request), Zxid(), jute::ErrorCode::ConnectionLoss);
+    for (std::int64_t position = connection.requests.first(); position < connection.requests.end();
+         ++position) {
+        Request& request = connection.requests[position];
+        request.record.replyLost = request.isAnswered;
+        if (!request.isAnswered) complete(connection, position, Zxid(), jute::ErrorCode::ConnectionLoss);
+    }
+    for (std::int64_t position = connection.notifications.first(); position < connection.notifications.end();
+         ++position)
+        connection.notifications[position].replyLost = true;
+    sent(link, {connection.requests.end(), connection.notifications.end()});
 
-    while (!connection.unreported.empty())
-        reportOldest(connection);
-    connections_.erase(found);
+    Record record;
+    begin(record, Record::Type::Disconnected, link.session);
+    record.detail = hostAndPort(link.address, link.port);
+    log_->add(record);
+
+    latest_ = {};
+    connections_.erase(&link);
 }
 
-bool SessionProbe::hasUnsentResponses(const server::ClientLink& link) const {
-    const auto found = connections_.find(&link);
-    return found != connections_.end() && !found->second.unreported.empty();
+bool SessionProbe::hasUnrecordedRequests(const server::ClientLink& link) const {
+    const Connection* const connection = find(link);
+    return connection != nullptr && !connection->requests.empty();
+}
+
+void SessionProbe::listWatches(const server::ClientLink& link, ensemble::ServerSessions::Connection& into,
+                               std::size_t& room) const {
+    watches_->forEach(link.id, [&](tree::WatchKind kind, std::string_view path) {
+        ++into.watchCount;
+        if (room == 0) return;
+        --room;
+        into.watches.push_back({kind, shortened(path, ensemble::kRecordedPathBytes)});
+    });
+}
+
+void SessionProbe::begin(Record& record, Record::Type type, SessionId session) const {
+    record.type = type;
+    record.session = session;
+    record.server = sid_;
+    record.receivedMs = wall_.ms;
+    record.instant = now_ - Instant();
+    record.number = 0;
+    record.detail.clear();
+}
+
+bool SessionProbe::wasReset(SessionId session) const {
+    return plan_.resetAtMs != 0 && server::SessionIds::isOlder(session, {plan_.resetAtMs});
+}
+
+void SessionProbe::connected(const server::ClientLink& link, std::int32_t timeoutMs, bool isNewSession) {
+    connectionOf(link);
+    readClocks();
+
+    Record record;
+    begin(record, isNewSession ? Record::Type::Connected : Record::Type::Reconnected, link.session);
+    record.number = timeoutMs;
+    record.detail = hostAndPort(link.address, link.port);
+    log_->add(record);
 }
 
 SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std::int32_t xid,
                                              jute::OpCode op, std::string_view body) {
-    if (!isProbed(link.session)) return Action::Serve;
-    Connection& connection = connections_[&link];
+    Connection& connection = connectionOf(link);
     const Action usual = connection.isCutOff ? Action::Ignore : Action::Serve;
     if (op == jute::OpCode::Ping) return usual;
 
     if (connection.requests.size() >= kProbedRequestLimit) {
+        log_->countDropped(1);
         if (connection.isCutOff) return usual; // The last request that was served must not be forgotten.
-        connection.requests.pop_front();
-        ++connection.skipped;
+        connection.requests.pop();
+        connection.firstUnanswered = std::max(connection.firstUnanswered, connection.requests.first());
     }
-    connection.requests.push_back({xid, op, shortened(requestedPath(op, body), kTracedPathBytes),
-                                   net::wallNow(), net::now(), nextPosition_++});
+
+    Request& request = connection.requests.push();
+    request.xid = xid;
+    request.isAnswered = false;
+    request.decision = {};
+
+    Record& record = request.record;
+    begin(record, Record::Type::Request, link.session);
+    record.op = op;
+    record.mode = requestedMode(op, body);
+    record.setsWatch = requestsWatch(op, body);
+    assignPath(record.path, requestedPath(op, body));
     if (!plan_.interceptor) return usual;
 
-    Request& request = connection.requests.back();
-    const std::string path =
-        op == jute::OpCode::Multi ? shortened(firstWrittenPath(body), kTracedPathBytes) : request.path;
-    request.decision = plan_.interceptor->requested({link.session, op, path, requestsWatch(op, body)});
+    const std::string path = op == jute::OpCode::Multi
+                                 ? shortened(firstWrittenPath(body), ensemble::kRecordedPathBytes)
+                                 : record.path;
+    request.decision = plan_.interceptor->requested({link.session, op, path, record.setsWatch});
     if (request.decision.treatment == Treatment::ServeLast) connection.isCutOff = true;
     return request.decision.treatment == Treatment::LoseRequest ? Action::Disconnect : usual;
 }
 
-void SessionProbe::answered(const server::ClientLink& link, std::int32_t xid, Zxid zxid,
-                            jute::ErrorCode err) {
-    if (auto request = takeRequest(link, xid)) complete(link, std::move(*request), zxid, err);
+std::optional<std::int64_t> SessionProbe::unanswered(const Connection& connection, std::int32_t xid) {
+    for (std::int64_t position = connection.firstUnanswered; position < connection.requests.end();
+         ++position) {
+        const Request& request = connection.requests[position];
+        if (request.xid == xid && !request.isAnswered) return position;
+    }
+    return std::nullopt;
+}
+
+void SessionProbe::answered(const server::ClientLink& link, std::int32_t xid, Zxid zxid, jute::ErrorCode err,
+                            std::int32_t children) {
+    Connection& connection = connectionOf(link);
+    const auto position = unanswered(connection, xid);
+    if (!position) return;
+
+    Record& record = connection.requests[*position].record;
+    record.number = children;
+    if (record.op == jute::OpCode::Sync || record.op == jute::OpCode::Sasl) readClocks();
+    complete(connection, *position, zxid, err);
 }
 
 bool SessionProbe::losesReply(const server::ClientLink& link, const jute::TxnHeader& write,
                               const tree::Applied& applied) {
     const tree::OpResult& result = applied.result;
-    const auto op = static_cast<jute::OpCode>(write.type);
-    const bool isPlanned = result.err == jute::ErrorCode::Ok && op != jute::OpCode::CloseSession &&
+    const bool hasSucceeded = result.err == jute::ErrorCode::Ok;
+    const bool isPlanned = hasSucceeded &&
+                           static_cast<jute::OpCode>(write.type) != jute::OpCode::CloseSession &&
                            faults().find(ensemble::FaultKind::LoseReply, link.session).isActive();
-    const std::int64_t lossTicket = isPlanned ? planOf(link.session).lossTicket : 0;
+    const std::int64_t lossTicket = isPlanned ? lossTicketOf(link.session) : 0;
 
-    std::optional<Request> request = takeRequest(link, write.cxid);
+    Connection& connection = connectionOf(link);
+    const auto position = unanswered(connection, write.cxid);
+    if (!position) return false;
+
     if (lossTicket != 0) {
-        connections_[&link].lossTicket = lossTicket;
-        sink_(ensemble::RequestReport::loss(link.session, lossTicket));
-        // The request is unknown if it arrived before the plan.
-        if (!request) request = Request{write.cxid, op, {}, net::wallNow(), net::now(), nextPosition_++};
+        connection.lossTicket = lossTicket;
+        sink_({link.session, lossTicket});
     }
-    if (!request) return false;
+    Request& request = connection.requests[*position];
+    const bool isLost = lossTicket != 0 || request.decision.treatment == Treatment::LoseReply;
+    if (isLost) connection.dropped = position;
 
-    const bool isLost = lossTicket != 0 || request->decision.treatment == Treatment::LoseReply;
-    if (isLost) connections_.at(&link).dropped = request->position;
+    Record& record = request.record;
+    if (hasSucceeded && record.op == jute::OpCode::SetData) record.number = result.stat.version;
+    if (hasSucceeded && jute::isSequential(static_cast<jute::CreateMode>(record.mode)))
+        assignPath(record.detail, result.path);
 
-    complete(link, std::move(*request), write.zxid, result.err, result.path);
+    readClocks();
+    complete(connection, *position, write.zxid, result.err, result.path);
     return isLost;
 }
 
-std::optional<SessionProbe::Request> SessionProbe::takeRequest(const server::ClientLink& link,
-                                                               std::int32_t xid) {
-    const auto connection = connections_.find(&link);
-    if (connection == connections_.end()) return std::nullopt;
-    std::deque<Request>& requests = connection->second.requests;
-    const auto found = std::ranges::find(requests, xid, &Request::xid);
-    if (found == requests.end()) return std::nullopt;
-    Request request = std::move(*found);
-    requests.erase(found);
-    return request;
-}
-
-void SessionProbe::complete(const server::ClientLink& link, Request request, Zxid zxid, jute::ErrorCode err,
+void SessionProbe::complete(Connection& connection, std::int64_t position, Zxid zxid, jute::ErrorCode err,
                             std::string_view resultPath) {
-    if (plan_.interceptor && request.decision.ticket != 0)
+    Request& request = connection.requests[position];
+    request.isAnswered = true;
+    request.record.took = now_ - Instant() - request.record.instant;
+    request.record.zxid = zxid;
+    request.record.result = err;
+    if (request.decision.ticket != 0 && plan_.interceptor)
         plan_.interceptor->completed(request.decision.ticket, err, resultPath);
-    if (!planOf(link.session).traced) return;
 
-    Connection& connection = connections_.at(&link);
-    if (connection.unreported.size() >= kUnsentResponseLimit) {
-        connection.unreported.erase(connection.unreported.begin());
-        ++connection.skipped;
-    }
-    connection.unreported[request.position] = {
-        .session = link.session,
-        .server = sid_,
-        .received = request.wall,
-        .took = net::now() - request.arrived,
-        .operation = std::string(jute::name(request.op)),
-        .path = std::move(request.path),
-        .result = std::string(err == jute::ErrorCode::Ok ? "OK" : jute::name(err)),
-        .zxid = zxid};
+    std::int64_t& first = connection.firstUnanswered;
+    while (first < connection.requests.end() && connection.requests[first].isAnswered)
+        ++first;
 }
 
-void SessionProbe::reportOldest(Connection& connection) {
-    const auto oldest = connection.unreported.extract(connection.unreported.begin());
-    sink_({.request = std::move(oldest.mapped()), .skipped = std::exchange(connection.skipped, 0)});
+void SessionProbe::notified(const server::ClientLink& link, jute::EventType type, std::string_view path) {
+    ensemble::Ring<Record>& notifications = connectionOf(link).notifications;
+    if (notifications.size() >= kProbedRequestLimit) notifications.pop();
+    readClocks();
+
+    Record& record = notifications.push();
+    begin(record, Record::Type::Notified, link.session);
+    record.mode = static_cast<std::int32_t>(type);
+    assignPath(record.path, path);
+}
+
+void SessionProbe::expired(SessionId session) {
+    readClocks();
+    Record record;
+    begin(record, Record::Type::Expired, session);
+    log_->add(record);
 }
 
 } // namespace zk::host

@@ -24,7 +24,8 @@ using trace::ServerState;
 
 namespace {
 
-constexpr std::chrono::minutes kResponseTimeout{1}; // Starting a server loads all its data.
+constexpr std::chrono::minutes kResponseTimeout{1};          // Starting a server loads all its data.
+constexpr std::chrono::milliseconds kRequestLogTimeout{500}; // A frozen process must not delay its crash.
 constexpr std::size_t kFirstLineMax = 4096;
 
 } // namespace
@@ -34,6 +35,7 @@ struct ProcessServer::Process {
     std::string token;
     std::shared_ptr<control::AttachedEnsemble> server;
     ensemble::Subscription watching, transactions; // `transactions` is set only while it has listeners.
+    ensemble::RequestCursor collected;             // The child's records up to here have been copied.
 };
 
 ProcessServer::ProcessServer(std::string program, lab::Server server, local::HeldPorts& ports,
@@ -173,11 +175,33 @@ void ProcessServer::setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sin
 void ProcessServer::querySessions(ensemble::SessionQuery query,
                                   std::function<void(ensemble::ServerSessions)> done) {
     thread_.post([this, query = std::move(query), done = std::move(done)] {
-        if (process_)
-            process_->server->serverFaults().querySessions(query, done);
-        else
-            done({});
+        if (!query.requestsAfter) {
+            if (process_) return process_->server->serverFaults().querySessions(query, done);
+            return done({});
+        }
+
+        auto sessions = process_ ? collectRequests() : ensemble::ServerSessions();
+        if (!sessions) return; // The lab treats the server as silent.
+        sessions->requests = requests_.read(*query.requestsAfter);
+        done(std::move(*sessions));
     });
+}
+
+// Copies the child's new records, so that they outlive it. Returns nothing if the child does not respond.
+std::optional<ensemble::ServerSessions> ProcessServer::collectRequests() {
+    const auto promise = std::make_shared<std::promise<ensemble::ServerSessions>>();
+    auto response = promise->get_future();
+    process_->server->serverFaults().querySessions(
+        {{}, {}, process_->collected},
+        [promise](ensemble::ServerSessions sessions) { promise->set_value(std::move(sessions)); });
+    if (response.wait_for(kRequestLogTimeout) != std::future_status::ready) return std::nullopt;
+
+    ensemble::ServerSessions sessions = response.get();
+    process_->collected = sessions.requests.next;
+    requests_.countDropped(sessions.requests.dropped);
+    for (const ensemble::RequestRecord& record : sessions.requests.records)
+        requests_.add(record);
+    return sessions;
 }
 
 // Also detects a process that has exited unexpectedly.
@@ -270,6 +294,9 @@ Result<void> ProcessServer::forward(LinkVerb verb, const ensemble::Links& links)
 // Terminates the process and records the last known state of the server.
 void ProcessServer::setLastState(ServerState state, Sentence problem) {
     const ensemble::ServerView last = view();
+    // A server that is still running may have requests in flight, which it has not recorded yet.
+    const bool isComplete =
+        !process_ || (collectRequests() && !last.inferred && !ensemble::isRunning(last.state));
     std::unique_ptr<Process> ended;
     {
         const std::lock_guard lock(mutex_);
@@ -280,11 +307,12 @@ void ProcessServer::setLastState(ServerState state, Sentence problem) {
         std::error_code ignored;
         ended->child.terminate(ignored); // Kill the child before closing its control connection.
         ended.reset();
-
-        // The process may have had requests that it had not reported yet.
-        for (const auto& [session, plan] : faults_.sessions)
-            if (plan.traced) reportSink_({ensemble::TracedRequest::gap(session, sid(), net::wallNow())});
     }
+    if (!isComplete)
+        requests_.add({.type = ensemble::RequestRecord::Type::Gap,
+                       .server = sid(),
+                       .receivedMs = net::wallNow().ms,
+                       .instant = net::now() - Instant()});
     changed_();
 }
 

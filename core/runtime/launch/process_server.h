@@ -60,6 +60,7 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     Result<void> sendRequest(const Request& request);
     Result<void> forward(ensemble::Verb verb);
     Result<void> forward(ensemble::LinkVerb verb, const ensemble::Links& links);
+    std::optional<ensemble::ServerSessions> collectRequests();
     void setLastState(trace::ServerState state, Sentence problem);
     void crashed(const Sentence& problem);
     trace::Tracer makeTracer();
@@ -69,6 +70,7 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     ensemble::Links cuts_;       // This server's cut links. Only thread_ uses them.
     ensemble::FaultPlan faults_; // Only thread_ uses the plan and its sink.
     ensemble::ReportSink reportSink_;
+    ensemble::RequestLog requests_; // The records of all child processes so far. Only thread_ uses it.
     net::LoopThread thread_;
 
     mutable std::mutex mutex_; // Guards the members below. Only thread_ modifies them.

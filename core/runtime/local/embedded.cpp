@@ -90,7 +90,13 @@ void EmbeddedEnsemble::act(ensemble::Verb verb, std::int64_t operand, std::funct
 void EmbeddedEnsemble::actOnAll(ensemble::Verb verb, std::function<void(Sentence)> done) {
     if (const auto owned = checkDirectory(); !owned)
         return post([owned, done] { done(errorMessage(owned)); });
-    Group::actOnAll(verb, std::move(done));
+
+    const auto isRunning = [](const ensemble::ServerView& server) { return ensemble::isRunning(server.state); };
+    if (verb != ensemble::Verb::Wipe || std::ranges::any_of(view().servers, isRunning))
+        return Group::actOnAll(verb, std::move(done));
+    Group::actOnAll(verb, [this, done = std::move(done)](const Sentence& problem) {
+        problem ? done(problem) : faults_.noteReset(done);
+    });
 }
 
 void EmbeddedEnsemble::actOnLink(ensemble::LinkVerb verb, Sid from, Sid to,

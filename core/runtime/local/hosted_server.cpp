@@ -14,7 +14,9 @@ HostedServer::HostedServer(lab::Server server, HeldPorts& ports, std::optional<h
                            config::ElectionWay election, std::string password)
     : LabMember(std::move(server), ports, observers), memory_(std::move(memory)), election_(election),
       password_(std::move(password)),
-      host_(sid(), *this, std::move(changed), [this] { return openDisk(memory_); }) {}
+      host_(sid(), *this, std::move(changed), [this] { return openDisk(memory_); }) {
+    host_.recordRequests();
+}
 
 void HostedServer::act(ensemble::Verb verb, Done done) {
     switch (verb) {

@@ -13,20 +13,21 @@ namespace {
 
 constexpr Duration kSessionPollInterval = std::chrono::milliseconds(100);
 constexpr Duration kExpiryPollInterval = std::chrono::milliseconds(10);
-// The reports of a server in another process can arrive slightly after its response to a later query.
-constexpr Duration kLastReportsDelay = std::chrono::milliseconds(500);
+// The history is read without a server that has not responded after this time. Its records follow later.
+constexpr Duration kHistoryTimeout = std::chrono::seconds(2);
 
 } // namespace
 
 LabFaults::LabFaults(ensemble::Ensemble& lab, net::LoopThread& thread, std::function<void()> changed,
                      Duration timeout)
-    : lab_(lab), thread_(thread), changed_(std::move(changed)), timeout_(timeout),
-      subscribers_([this] { thread_.post([this] { apply(); }); }) {}
+    : lab_(lab), thread_(thread), changed_(std::move(changed)), timeout_(timeout) {}
 
 void LabFaults::setServers(Servers servers) {
     thread_.post([this, servers = std::move(servers)] {
+        for (const auto& [sid, server] : servers_)
+            if (!servers.contains(sid)) history_.removeServer(sid, net::wallNow());
         servers_ = servers;
-        if (active().empty() && subscribers_.sessions().empty() && !interceptor_) return;
+        if (active().empty() && !interceptor_ && resetAtMs_ == 0) return;
         faults_.removeIf([this](const ensemble::Fault& fault) { return !checkTarget(fault); });
         apply();
     });
@@ -46,9 +47,22 @@ void LabFaults::intercept(std::shared_ptr<ensemble::RequestInterceptor> intercep
     });
 }
 
+void LabFaults::noteReset(Done done) {
+    thread_.post([this, done = std::move(done)] {
+        resetAtMs_ = net::wallNow().ms;
+        apply(done);
+    });
+}
+
 void LabFaults::sessions(std::function<void(Result<std::vector<ensemble::LabSession>>)> done) {
     thread_.post([this, done = std::move(done)] {
-        survey({}, [done](const SessionSurvey& found) { done(found.sessions()); });
+        survey({}, [this, done](const SessionSurvey& found) {
+            auto all = found.sessions();
+            if (!all) return done(all);
+            for (ensemble::LabSession& session : *all)
+                session.isConsole = history_.isConsoleSession(session.id);
+            done(all);
+        });
     });
 }
 
@@ -175,10 +189,40 @@ void LabFaults::restoreLinks(const Done& done) {
     });
 }
 
-ensemble::Subscription LabFaults::trace(SessionId session, TraceSink request, Done started) {
-    auto subscription = subscribers_.add(session, std::move(request));
-    thread_.post([this, session, started] { changeSession(session, [] {}, started); });
-    return subscription;
+// --- The request history ---
+
+void LabFaults::markConsoleSession(SessionId session) {
+    thread_.post([this, session] { history_.markConsoleSession(session); });
+}
+
+void LabFaults::requests(ensemble::RequestCursor after,
+                         std::function<void(Result<ensemble::LabRequests>)> done) {
+    thread_.post([this, after, done = std::move(done)] {
+        readers_.emplace_back([this, after, done] { done(history_.read(after)); });
+        collectRequests();
+    });
+}
+
+// Only one collection runs at a time, because two would fetch the same records.
+void LabFaults::collectRequests() {
+    if (isCollecting_ || readers_.empty()) return;
+    isCollecting_ = true;
+
+    const auto ask = [this](Sid sid, ensemble::ServerFaults& server, Respond respond) {
+        server.querySessions({{}, {}, history_.cursorOf(sid)}, std::move(respond));
+    };
+    const auto merge = [this, readers = std::exchange(readers_, {})](Round& round) {
+        std::erase_if(round.responses, [this](const auto& entry) { return !servers_.contains(entry.first); });
+        const SessionSurvey found(round.responses);
+        history_.update(round.responses, round.waiting,
+                        [&found](SessionId session) { return found.hasEnded(session); });
+        for (const std::function<void()>& reader : readers)
+            reader();
+
+        isCollecting_ = false;
+        collectRequests();
+    };
+    queryAll(ask, merge, kHistoryTimeout);
 }
 
 // --- Plans ---
@@ -188,7 +232,9 @@ void LabFaults::apply(Done done) {
     publish();
     pollSessions();
 
-    const ensemble::ReportSink sink = std::bind_front(&LabFaults::queueReport, this);
+    const ensemble::ReportSink sink = [this](ensemble::LossReport report) {
+        thread_.post([this, report] { completeLoss(report.session, report.ticket); });
+    };
     queryAll(
         [&](Sid sid, ensemble::ServerFaults& server, const Respond& respond) {
             server.setFaults(planFor(sid), sink, [respond] { respond({}); });
@@ -214,10 +260,8 @@ void LabFaults::publish() {
 ensemble::FaultPlan LabFaults::planFor(Sid sid) const {
     ensemble::FaultPlan plan;
     plan.interceptor = interceptor_;
-    for (const auto& [session, ticket] : lossTickets_)
-        plan.sessions[session].lossTicket = ticket;
-    for (const SessionId session : subscribers_.sessions())
-        plan.sessions[session].traced = true;
+    plan.lossTickets = lossTickets_;
+    plan.resetAtMs = resetAtMs_;
 
     for (ensemble::Fault fault : faults_) {
         if (const FaultTarget target = fault.type().target; target != FaultTarget::Session) {
@@ -232,11 +276,7 @@ ensemble::FaultPlan LabFaults::planFor(Sid sid) const {
 
 // Events would not be enough: a wiped lab reports no closed sessions, and a child process may drop events.
 void LabFaults::pollSessions() {
-    const std::set<SessionId> traced = subscribers_.sessions();
-    std::erase_if(endedTraces_, [&](SessionId session) { return !traced.contains(session); });
-
     SessionQuery query;
-    std::ranges::set_difference(traced, endedTraces_, std::inserter(query.sessions, query.sessions.end()));
     for (const auto& [session, faults] : faults_.bySession())
         query.sessions.insert(session);
     if (polling_ || query.sessions.empty()) return;
@@ -250,12 +290,8 @@ void LabFaults::pollSessions() {
             polling_ = false;
             const SessionSurvey found(std::move(round.responses));
             bool changed = false;
-            for (const SessionId session : query.sessions) {
-                if (!found.hasEnded(session)) continue;
-                if (forget(session)) changed = true;
-                // A server that did not respond may have a connection too.
-                if (round.waiting.empty() && !found.isConnected(session)) endTrace(session);
-            }
+            for (const SessionId session : query.sessions)
+                if (found.hasEnded(session) && forget(session)) changed = true;
 
             if (changed)
                 apply();
@@ -263,27 +299,6 @@ void LabFaults::pollSessions() {
                 pollSessions();
         });
     });
-}
-
-void LabFaults::endTrace(SessionId session) {
-    if (!subscribers_.sessions().contains(session) || !endedTraces_.insert(session).second) return;
-    beginRound(kLastReportsDelay, [this, session](Round&) {
-        queueReport({ensemble::TracedRequest::end(session, net::wallNow())});
-    });
-}
-
-// This function may be called from any thread.
-void LabFaults::queueReport(ensemble::RequestReport report) {
-    if (reports_.put(std::move(report))) thread_.post([this] { deliverReports(); });
-}
-
-void LabFaults::deliverReports() {
-    const std::vector<ensemble::RequestReport> batch = reports_.popBatch();
-    for (const ensemble::RequestReport& report : batch) {
-        subscribers_.deliver(report);
-        if (report.lossTicket != 0) completeLoss(report.request.session, report.lossTicket);
-    }
-    if (!batch.empty()) thread_.post([this] { deliverReports(); });
 }
 
 // Performs steps 2 and 3 of the sequence in ensemble/server_faults.h.
@@ -316,8 +331,8 @@ void LabFaults::endRound(std::uint64_t id) {
 }
 
 void LabFaults::queryAll(const std::function<void(Sid, ensemble::ServerFaults&, Respond)>& ask,
-                         std::function<void(Round&)> then) {
-    const std::uint64_t id = beginRound(timeout_, std::move(then));
+                         std::function<void(Round&)> then, std::optional<Duration> timeout) {
+    const std::uint64_t id = beginRound(timeout.value_or(timeout_), std::move(then));
     for (const auto& entry : servers_) {
         const Sid sid = entry.first;
         const auto server = entry.second.lock();

@@ -1,6 +1,6 @@
 // LabFaults is the FaultInjector of a lab that this process hosts. It owns the active faults, and sends each
-// server its plan (see ensemble/server_faults.h). While a session has faults or is traced, it polls the
-// servers to find out when the session ends. Otherwise it does no work.
+// server its plan (see ensemble/server_faults.h). While a session has faults, it polls the servers to find
+// out when the session ends. It collects their requests when the history is read. Otherwise it does no work.
 //
 // After a lost response, the connection closes only when every server has been notified, so that the client's
 // retry on another server is not lost too.
@@ -8,9 +8,11 @@
 // All functions may be called from any thread. The state is used only on the thread given to the constructor.
 #pragma once
 
-#include "control/request_reports.h"
+#include "ensemble/request_history.h"
 #include "local/session_survey.h"
 #include "net/loop_thread.h"
+
+#include <mutex>
 
 namespace zk::local {
 
@@ -31,11 +33,15 @@ class LabFaults final : public ensemble::FaultInjector {
     ensemble::Faults active() const;
     // Passes all further requests of all sessions to the interceptor, which replaces any earlier one.
     void intercept(std::shared_ptr<ensemble::RequestInterceptor> interceptor, Done done);
+    // Call it after the data of all servers has been wiped. See FaultPlan::resetAtMs.
+    void noteReset(Done done);
 
     void sessions(std::function<void(Result<std::vector<ensemble::LabSession>>)> done) override;
     void inject(ensemble::Fault fault, Done done) override;
     void clear(Done done) override;
-    ensemble::Subscription trace(SessionId session, TraceSink request, Done started) override;
+    void requests(ensemble::RequestCursor after,
+                  std::function<void(Result<ensemble::LabRequests>)> done) override;
+    void markConsoleSession(SessionId session) override;
 
   private:
     using Responses = std::map<Sid, ensemble::ServerSessions>;
@@ -50,7 +56,7 @@ class LabFaults final : public ensemble::FaultInjector {
     std::uint64_t beginRound(Duration timeout, std::function<void(Round&)> then);
     void endRound(std::uint64_t id);
     void queryAll(const std::function<void(Sid, ensemble::ServerFaults&, Respond)>& ask,
-                  std::function<void(Round&)> then);
+                  std::function<void(Round&)> then, std::optional<Duration> timeout = {});
     void survey(const ensemble::SessionQuery& query, std::function<void(const SessionSurvey&)> then);
 
     Result<void> checkTarget(const ensemble::Fault& fault) const;
@@ -62,9 +68,7 @@ class LabFaults final : public ensemble::FaultInjector {
     void awaitExpiry(SessionId session, Instant deadline, const Done& done);
     void restoreLinks(const Done& done);
     void pollSessions();
-    void endTrace(SessionId session);
-    void queueReport(ensemble::RequestReport report);
-    void deliverReports();
+    void collectRequests();
     void completeLoss(SessionId session, std::int64_t ticket);
     ensemble::FaultPlan planFor(Sid sid) const;
     void publish();
@@ -78,16 +82,16 @@ class LabFaults final : public ensemble::FaultInjector {
     Servers servers_;
     ensemble::Faults faults_;
     std::shared_ptr<ensemble::RequestInterceptor> interceptor_;
-    std::map<SessionId, std::int64_t> lossTickets_; // See SessionPlan::lossTicket.
-    std::int64_t lastTicket_ = 0;
+    std::map<SessionId, std::int64_t> lossTickets_; // See FaultPlan::lossTickets.
+    std::int64_t lastTicket_ = 0, resetAtMs_ = 0;
     std::uint64_t lastRound_ = 0;
     std::map<std::uint64_t, Round> rounds_;
     bool polling_ = false;
-    std::set<SessionId> endedTraces_; // These sessions still have subscribers, but need no more polling.
-    control::ReportQueue reports_;
-    mutable std::mutex mutex_; // Guards active_.
+    ensemble::RequestHistory history_;
+    bool isCollecting_ = false;
+    std::vector<std::function<void()>> readers_; // These wait for the next collection of requests.
+    mutable std::mutex mutex_;                   // Guards active_.
     ensemble::Faults active_;
-    control::TraceSubscribers subscribers_;
 };
 
 } // namespace zk::local

@@ -75,13 +75,6 @@ bool SessionSurvey::isVisible(SessionId session) const {
     });
 }
 
-bool SessionSurvey::isConnected(SessionId session) const {
-    return std::ranges::any_of(servers_, [session](const auto& entry) {
-        return std::ranges::count(entry.second.connections, session, &ServerSessions::Connection::session) >
-               0;
-    });
-}
-
 bool SessionSurvey::hasActiveLeader() const {
     const ServerSessions* const source = reference();
     return source != nullptr && source->leads && !source->paused;

@@ -18,8 +18,6 @@ class SessionSurvey {
     bool hasEnded(SessionId session) const;
     // Returns true if a server that responds to clients still has the session.
     bool isVisible(SessionId session) const;
-    // Returns true if a server still has a connection of the session, even if that server is paused.
-    bool isConnected(SessionId session) const;
     // Returns true if there is a leader or a standalone server, and it is not paused.
     bool hasActiveLeader() const;
     bool isPaused(Sid sid) const;

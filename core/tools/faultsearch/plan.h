@@ -22,7 +22,8 @@ std::string_view operationName(jute::OpCode op);
 
 // One entry in the history of a run.
 struct Step {
-    enum class Type { Request, Connected, Reconnected, Expired, Omitted };
+    // Disconnected and Notified occur only in the trace of a lab.
+    enum class Type { Request, Connected, Reconnected, Expired, Omitted, Disconnected, Notified };
 
     Type type = Type::Request;
     int client = 0; // Sessions are numbered from 1, in the order in which they were opened.
@@ -32,6 +33,7 @@ struct Step {
     std::optional<jute::ErrorCode> result = {}; // It is empty if the run ended first.
     std::string created = {};                   // The path of a new sequential znode.
     std::optional<Kind> fault = {};             // The fault that was injected at this request.
+    jute::EventType event = jute::EventType::None;
 };
 using History = std::vector<Step>;
 

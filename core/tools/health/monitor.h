@@ -20,6 +20,11 @@ struct MonitorOptions {
     std::optional<Membership> membership;
     // If set, a client port that this filter rejects is not contacted, and its member counts as down.
     ensemble::AddressFilter mayDial;
+    // If set, it is called on the monitor's thread with each session that the monitor has opened.
+    std::function<void(SessionId)> sessionOpened;
+    // Increment this when the ensemble's data has been deleted on purpose, so that it is not reported as
+    // lost.
+    int resets = 0;
     // The time between polls. If it is zero, the members are only discovered, for use with send().
     Duration interval = std::chrono::seconds(5);
     Duration timeout = std::chrono::seconds(4); // After this time, a silent member is NotResponding.
@@ -53,7 +58,7 @@ struct Reply {
 class Monitor {
   public:
     virtual ~Monitor() = default;
-    // Replaces the options. The members' trends are kept, unless the interval changes. If
+    // Replaces the options. The members' trends are kept, unless the interval or `resets` changes. If
     // authentication has failed, it is tried again.
     virtual void configure(MonitorOptions options) = 0;
     // Adds these znodes, which are relative to the chroot, to the survey.

@@ -44,8 +44,9 @@ class Access {
     Duration timeout{};       // A request fails if the server sends nothing for this long.
     Duration handshakeWait{}; // Closing a session that is still being opened waits this long for the server.
     health::AdminTransport adminTransport;
-    ensemble::AddressFilter mayDial;         // See MonitorOptions::mayDial.
-    std::vector<health::MemberInfo> members; // Call setServers() after changing them.
+    ensemble::AddressFilter mayDial;              // See MonitorOptions::mayDial.
+    std::function<void(SessionId)> sessionOpened; // See MonitorOptions::sessionOpened.
+    std::vector<health::MemberInfo> members;      // Call setServers() after changing them.
     // Returns the proxy settings. It is called for each connection, so that a change takes effect.
     std::function<net::ProxySettings()> proxies = net::systemProxies;
 

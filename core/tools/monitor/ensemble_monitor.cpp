@@ -42,9 +42,10 @@ EnsembleMonitor::EnsembleMonitor(net::Loop& loop, net::Tunnels tunnels, ClosingS
 }
 
 void EnsembleMonitor::configure(health::MonitorOptions options) {
-    const bool newInterval = !tracker_ || options.interval != options_.interval;
+    const bool forgetsTrends =
+        !tracker_ || options.interval != options_.interval || options.resets != options_.resets;
     options_ = std::move(options);
-    if (newInterval) {
+    if (forgetsTrends) {
         tracker_ = std::make_unique<health::Tracker>(
             isPolling() ? options_.interval : health::MonitorOptions().interval, options_.packetLimit);
         surveyed_ = false;
@@ -74,6 +75,7 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
     access_->handshakeWait = options_.isSingleCheck ? kLongSessionTimeout : std::chrono::seconds(2);
     access_->adminTransport = options_.adminTransport;
     access_->mayDial = options_.mayDial;
+    access_->sessionOpened = options_.sessionOpened;
     updateRoster();
     if (!session_ || !options_.survey || !isPolling()) takeSurvey({});
 

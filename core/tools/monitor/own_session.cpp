@@ -94,6 +94,7 @@ void OwnSession::statusChanged(const client::Status& status) {
     if (server_) {
         if (std::exchange(id_, status.session) == status.session) return readConfiguration();
 
+        if (access_.sessionOpened) access_.sessionOpened(id_);
         creator_ = *server_;
         if (const auto& handshake = transport_->handshake(); handshake && handshake->receivedAt)
             events_.timed({OpenSession, handshake->server, *handshake->receivedAt - handshake->sentAt});

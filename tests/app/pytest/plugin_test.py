@@ -73,6 +73,33 @@ def test_a_znode_survives_the_leader(zookeeper, client):
     assert client.retry(client.exists, "/lock")
 
 
+def test_a_failure_shows_the_last_requests(pytester):
+    pytester.makepyfile("""
+        from kazoo.client import KazooClient
+
+        def test_fails(zookeeper):
+            client = KazooClient(zookeeper.connect_string)
+            client.start(60)
+            assert client.exists("/missing")
+
+        def test_passes(zookeeper):
+            pass
+    """)
+    result = pytester.run(*PYTEST, "-rA")
+    result.assert_outcomes(passed=1, failed=1)
+    result.stdout.re_match_lines([".* Last ZooKeeper requests .*", ".* client 1  exists /missing +NoNode"])
+    assert result.stdout.str().count("Last ZooKeeper requests") == 1
+
+
+def test_kazoo_reconnects_after_a_reset(zookeeper, client):
+    for _ in range(20):
+        client.create("/n-", sequence=True)
+    session = client.client_id[0]
+    zookeeper.command("reset", "--yes")
+    wait_for(lambda: client.connected and client.client_id[0] != session)
+    assert client.retry(client.get_children, "/") == ["zookeeper"]
+
+
 def test_server_faults(zookeeper):
     def states():
         return [server["state"] for server in zookeeper.status()["servers"]]

@@ -1,6 +1,7 @@
 // Tests the fault commands of viv ensemble. interop.faults tests their effect on clients.
 #include "program.h"
 
+#include "viv/ensemble/ensemble_trace.h"
 #include "viv/ensemble/fault_text.h"
 
 #include <boost/json/serialize.hpp>
@@ -19,6 +20,7 @@ TEST(FaultCommands, InvalidArgumentsAreUsageErrors) {
     EXPECT_EQ(runViv({"ensemble", "split", "1", "--off"}).status, 2);
     EXPECT_EQ(runViv({"ensemble", "delay", "0x1", "600001"}).status, 2);
     EXPECT_EQ(runViv({"ensemble", "trace", "0x1", "--count", "0"}).status, 2);
+    EXPECT_EQ(runViv({"ensemble", "trace", "0x1", "--last", "5"}).status, 2);
 }
 
 TEST(FaultCommands, OutputIsDocumentedAndEscapesPaths) {
@@ -30,7 +32,7 @@ TEST(FaultCommands, OutputIsDocumentedAndEscapesPaths) {
                                   {FaultKind::SlowDisk, 1, delay},
                                   {FaultKind::DelayLink, 1, delay, {}, 2}};
     const std::vector<ensemble::LabSession> sessions{{1, 2, "127.0.0.1:9", delay, 3}, {2, {}, {}, delay, 0}};
-    const ensemble::TracedRequest request{1, 2, {}, delay, "getData", "/\x1b[2J\xff", "OK", {}, false};
+    const ensemble::RequestRecord request{.op = jute::OpCode::GetData, .path = "/\x1b[2J\xff"};
     ensemble::EnsembleView view;
     view.faults = faults;
     view.cuts = {{2, 1}};
@@ -63,6 +65,7 @@ class FaultsOfALab : public testing::Test {
         EXPECT_EQ(run({"down"}).status, 0);
         std::filesystem::remove_all(lab_);
     }
+    std::string directory() const { return lab_.string(); }
     Ran run(std::vector<std::string> words) const {
         words.insert(words.begin(), "ensemble");
         words.insert(words.end(), {"--dir", lab_.string()});
@@ -95,6 +98,22 @@ TEST_F(FaultsOfALab, ASplitIsListedAndEndedAsOneFault) {
     EXPECT_EQ(run({"cut", "1", "3"}).status, 0);
     EXPECT_EQ(run({"split", "--off"}).status, 0);
     EXPECT_EQ(run({"faults"}).out, heading + "  link from server 1 to server 3: cut\n");
+}
+
+TEST_F(FaultsOfALab, TheTraceShowsClientsThatHaveAlreadyLeft) {
+    ASSERT_EQ(run({"up", "--servers", "1", "--client-port", "0", "--detach"}).status, 0);
+    ASSERT_EQ(runViv({"shell", "--lab", directory(), "create", "-s", "/job-", "secret"}).status, 0);
+
+    const Ran all = run({"trace", "--last", "100"});
+    EXPECT_EQ(all.status, 0);
+    for (const char* const part : {"  client 1  opened a new session ", "  client 1  create /job- ",
+                                   " created /job-0000000000\n", "  client 1  closeSession "})
+        EXPECT_NE(all.out.find(part), std::string::npos) << all.out;
+    EXPECT_EQ(all.out.find("secret"), std::string::npos);
+
+    EXPECT_TRUE(all.out.ends_with("\n" + run({"trace", "--last", "1"}).out));
+    EXPECT_TRUE(
+        run({"trace", "--count", "1", "--json"}).out.starts_with(R"({"type":"connected","client":1,)"));
 }
 
 TEST_F(FaultsOfALab, StatusShowsFaultsUntilTheyAreCleared) {

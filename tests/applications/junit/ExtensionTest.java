@@ -33,6 +33,12 @@ class ExtensionTest {
     }
 
     @Test
+    void fails() throws Exception {
+        ZooKeeper client = new ZooKeeper(zookeeper.connectString(), 30_000, event -> {});
+        assertNotNull(client.exists("/missing", true));
+    }
+
+    @Test
     void injectsFaults() throws Exception {
         ZooKeeper client = new ZooKeeper(zookeeper.connectString(), 30_000, event -> {});
         client.exists("/", false);

@@ -57,6 +57,11 @@ class Extension(unittest.TestCase):
     def test_each_fault(self):
         self.assertIn(" 1 tests successful", self.output("-m", "ExtensionTest#injectsFaults"))
 
+    def test_a_failure_shows_the_last_requests(self):
+        output = self.output("-m", "ExtensionTest#fails")
+        self.assertIn(" 1 tests failed", output)
+        self.assertRegex(output, r"(?s)expected: not <null>.*Last ZooKeeper requests:.*exists /missing, with a watch +NoNode")
+
     def test_parallel_tests_get_clean_labs_with_the_seed(self):
         options = "enabled=true", "mode.default=concurrent", "config.strategy=fixed", "config.fixed.parallelism=2"
         parallel = [f"--config=junit.jupiter.execution.parallel.{option}" for option in options]

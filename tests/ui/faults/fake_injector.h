@@ -26,11 +26,8 @@ class FakeLab : public FakeEnsemble, public zk::ensemble::FaultInjector {
         done(zk::Error{zk::make_error_code(zk::Errc::Malformed), refusal});
     }
     void inject(zk::ensemble::Fault fault, Done done) override {
-        if (fault.kind == zk::ensemble::FaultKind::Expire) {
+        if (fault.kind == zk::ensemble::FaultKind::Expire)
             std::erase_if(open, [&](const auto& each) { return each.id == fault.subject; });
-            if (const auto tracing = sink.lock())
-                (*tracing)(zk::ensemble::TracedRequest::end(fault.subject, {}), 0);
-        }
         faults.set(fault);
         done(refusal);
     }
@@ -38,18 +35,19 @@ class FakeLab : public FakeEnsemble, public zk::ensemble::FaultInjector {
         faults = {};
         done({});
     }
-    zk::ensemble::Subscription trace(zk::SessionId, TraceSink request, Done started) override {
-        auto held = std::make_shared<TraceSink>(std::move(request));
-        sink = held;
-        started(refusal);
-        return held;
+    void requests(zk::ensemble::RequestCursor after,
+                  std::function<void(zk::Result<zk::ensemble::LabRequests>)> done) override {
+        if (refusal.empty()) return done(zk::ensemble::LabRequests{history.read(after), clients});
+        done(zk::Error{zk::make_error_code(zk::Errc::Malformed), refusal});
     }
+    void markConsoleSession(zk::SessionId) override {}
 
     bool hostExited = false;
     zk::ensemble::Faults faults;
     std::vector<zk::ensemble::LabSession> open;
-    zk::Sentence refusal;          // If set, listing, injecting and tracing fail with it.
-    std::weak_ptr<TraceSink> sink; // This pointer expires when the trace ends.
+    zk::ensemble::RequestLog history;
+    std::vector<zk::ensemble::LabClient> clients;
+    zk::Sentence refusal; // If set, listing and injecting fail with it.
 };
 
 } // namespace viv::test

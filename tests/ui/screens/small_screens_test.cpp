@@ -89,7 +89,7 @@ TEST_F(SmallScreens, EveryPageFits) {
     EXPECT_FALSE(needsScrolling(tour.tree()));
 
     tour.window().showSearch();
-    for (const char* panel : {"search", "changes", "log", "zxids"}) {
+    for (const char* panel : {"search", "changes", "log", "requests", "zxids"}) {
         tour.raise(panel);
         expectFits(panel, kSmallestWindow);
     }

@@ -83,7 +83,7 @@ QTabBar::tab:hover { color: %text; }
 #ScrollLeftButton, #ScrollRightButton { background: %ground; border-radius: 0; padding: 0; }
 QTabBar:focus { outline: 0; }
 QTabBar::tab:focus { background: %selection; }
-QSplitter::handle { background: %line; }
+QSplitter::handle, #requestsDivider { background: %line; }
 QSplitter::handle:horizontal { width: 1px; }
 QSplitter::handle:vertical { height: 1px; }
 QMenuBar { background: %raised; border: 0; padding: 1px 6px; }

@@ -3,14 +3,26 @@
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
 
+#include <algorithm>
+
 namespace viv {
 
 void LabFaults::setEnsemble(LiveEnsemble* ensemble) {
     if (ensemble_) ensemble_->disconnect(this);
     ensemble_ = ensemble;
     if (ensemble != nullptr) connect(ensemble, &LiveEnsemble::viewChanged, this, &LabFaults::onViewChanged);
+    if (isAvailable())
+        for (const zk::SessionId session : marked_)
+            ensemble_->faultInjector()->markConsoleSession(session);
     reported_ = {view().faults, view().cuts, view().servers.size()};
     Q_EMIT changed();
+}
+
+void LabFaults::markConsoleSession(zk::SessionId session) {
+    constexpr std::size_t kRememberedSessions = 256;
+    if (std::ranges::count(marked_, session) == 0) marked_.push_back(session);
+    if (marked_.size() > kRememberedSessions) marked_.pop_front();
+    if (isAvailable()) ensemble_->faultInjector()->markConsoleSession(session);
 }
 
 void LabFaults::onViewChanged() {

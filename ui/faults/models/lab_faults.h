@@ -10,6 +10,7 @@
 #include "ui/bridge/live_ensemble.h"
 #include "ui/faults/models/active_fault.h"
 
+#include <deque>
 #include <tuple>
 
 namespace viv {
@@ -33,6 +34,9 @@ class LabFaults : public QObject {
     using SessionIds = std::set<zk::SessionId>;
     void setConsoleSessions(std::function<SessionIds()> list) { consoleSessions_ = std::move(list); }
     SessionIds consoleSessions() const { return consoleSessions_ ? consoleSessions_() : SessionIds(); }
+
+    // Makes the lab's request history hide a session that the console has opened.
+    void markConsoleSession(zk::SessionId session);
 
     // Injects, changes or ends a fault; see FaultInjector::inject(). Emits succeeded() or failed() later.
     void inject(const zk::ensemble::Fault& fault);
@@ -58,6 +62,7 @@ class LabFaults : public QObject {
 
     QPointer<LiveEnsemble> ensemble_;
     std::function<SessionIds()> consoleSessions_;
+    std::deque<zk::SessionId> marked_; // The latest marked sessions, which may outlive the lab's process.
     // Holds the faults, cut links and server count at the last changed(). The count affects isIsolated().
     std::tuple<zk::ensemble::Faults, zk::ensemble::Links, std::size_t> reported_;
 };

@@ -67,15 +67,6 @@ std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId sessi
                                    fromCore(on ? type.title : type.endTitle),
                                    [fault](LabFaults& lab) { lab.inject(fault); }));
     }
-
-    all.push_back(
-        faultCommand(faults, "trace", "search", SessionFaultDialog::traceTitle() + u'\u2026',
-                     [session, &anchor](LabFaults& lab) {
-                         if (session == 0)
-                             (new SessionFaultDialog(lab, nullptr, session, anchor.window()))->open();
-                         else
-                             SessionFaultDialog::openTrace(lab, session, anchor.window());
-                     }));
     return all;
 }
 
@@ -150,7 +141,7 @@ FaultMenu::FaultMenu(std::function<void(QMenu& menu)> fill, QWidget* parent) : Q
 QWidget* FaultMenu::makeButton() {
     auto* button = new QPushButton(title(), parentWidget());
     button->setObjectName(QStringLiteral("faultsButton"));
-    button->setToolTip(tr("Inject a fault into the selected session, or trace its requests"));
+    button->setToolTip(tr("Inject a fault into the selected session"));
     button->setAutoDefault(false);
     makeMenuButton(*button);
     button->setMenu(this);

@@ -4,7 +4,6 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/faults/models/lab_session_list.h"
-#include "ui/faults/views/request_trace_dialog.h"
 
 #include <QFormLayout>
 #include <QHeaderView>
@@ -16,13 +15,11 @@ namespace viv {
 
 SessionFaultDialog::SessionFaultDialog(LabFaults& faults, const zk::ensemble::FaultType* type,
                                        zk::SessionId session, QWidget* parent)
-    : FaultDialog(faults, type != nullptr ? fromCore(type->title) : traceTitle(), 700, parent), type_(type),
-      choosing_(session == 0), sessions_(new LabSessionList(faults, session, this)), chosen_(session) {
+    : FaultDialog(faults, fromCore(type->title), 700, parent), type_(type), choosing_(session == 0),
+      sessions_(new LabSessionList(faults, session, this)), chosen_(session) {
     addTable();
-    QSpinBox* const latency =
-        type != nullptr ? addSettingFields(faults.view().faults.find(type->kind, session), "latency")
-                        : nullptr;
-    applyButton().setProperty("danger", type != nullptr && type->isDestructive);
+    QSpinBox* const latency = addSettingFields(faults.view().faults.find(type->kind, session), "latency");
+    applyButton().setProperty("danger", type->isDestructive);
     applyButton().style()->polish(&applyButton());
     refresh();
     if (choosing_ || latency == nullptr)
@@ -53,8 +50,7 @@ void SessionFaultDialog::addTable() {
         if (selected() != 0) chosen_ = selected();
         refresh();
     });
-    if (choosing_ && (type_ == nullptr || !isNeededFor(*type_)))
-        connect(table_, &Table::doubleClicked, this, &FaultDialog::accept);
+    if (choosing_ && !isNeededFor(*type_)) connect(table_, &Table::doubleClicked, this, &FaultDialog::accept);
 }
 
 zk::SessionId SessionFaultDialog::selected() const {
@@ -82,28 +78,15 @@ void SessionFaultDialog::onSessionsRefreshed() {
 
 void SessionFaultDialog::refresh() {
     applyButton().setEnabled(selected() != 0);
-    const QString effect =
-        type_ != nullptr
-            ? fromCore(type_->effect)
-            : tr("A window lists each request of the session, with its path, result and duration.");
+    const QString effect = fromCore(type_->effect);
     explain(
         oneAfterTheOther({effect, sessions_->isConsole(selected())
                                       ? tr("This session belongs to the console, not to your application.")
                                       : QString()}));
 }
 
-void SessionFaultDialog::openTrace(LabFaults& faults, zk::SessionId session, QWidget* window) {
-    // The trace must outlive a server's window, so it belongs to the main window.
-    while (window->parentWidget() != nullptr)
-        window = window->parentWidget();
-    (new RequestTraceDialog(faults, session, window))->show();
-}
-
 void SessionFaultDialog::apply(LabFaults& faults) {
-    if (type_ != nullptr)
-        faults.inject(chosenFault(selected()));
-    else
-        openTrace(faults, selected(), parentWidget());
+    faults.inject(chosenFault(selected()));
 }
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// SessionFaultDialog collects the missing input before a session gets a fault or is traced: the session, the
-// delay, or a confirmation.
+// SessionFaultDialog collects the missing input before a session gets a fault: the session, the delay, or a
+// confirmation.
 #pragma once
 
 #include "ui/faults/views/fault_dialog.h"
@@ -13,19 +13,14 @@ class SessionFaultDialog : public FaultDialog {
     Q_OBJECT
 
   public:
-    // If `type` is null, the dialog opens a trace. If `session` is 0, the user chooses one of the lab's
-    // sessions.
+    // `type` must not be null. If `session` is 0, the user chooses one of the lab's sessions.
     SessionFaultDialog(LabFaults& faults, const zk::ensemble::FaultType* type, zk::SessionId session,
                        QWidget* parent);
 
-    // Returns the name of the trace action, without an ellipsis.
-    static QString traceTitle() { return tr("Trace requests"); }
     // Returns true if the fault needs this dialog even if the session is known.
     static bool isNeededFor(const zk::ensemble::FaultType& type) {
         return type.isDestructive || type.hasDelay();
     }
-    // Opens a RequestTraceDialog. Its parent is the topmost ancestor of `window`, so it can outlive `window`.
-    static void openTrace(LabFaults& faults, zk::SessionId session, QWidget* window);
 
   private:
     void apply(LabFaults& faults) override;

@@ -148,7 +148,9 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened, bool isReplacement
 
     if (ensemble_) ensemble_.release()->deleteLater(); // This call may come from the old ensemble.
     ensemble_ = std::make_unique<LiveEnsemble>(opened.ensemble, opened.attached);
-    if (!dialer_) dialer_ = std::make_shared<LabDialer>(opened.dialer); // The tab keeps its session.
+    const auto mark = [this](zk::SessionId session) { faults_->markConsoleSession(session); };
+    if (!dialer_) // The tab keeps its session.
+        dialer_ = std::make_shared<LabDialer>(opened.dialer, guarded(this, mark));
     faults_->setEnsemble(ensemble_.get());
     project_ = projectOfLab(ensemble_->view().directory);
 
@@ -361,7 +363,20 @@ void OpenLab::reportRefusal(const QString& sentence) {
     if (!portProblems_.contains(sentence)) Q_EMIT operationFailed(sentence);
 }
 
+void OpenLab::detectReset(const std::vector<Event>& events) {
+    for (const Event& event : events) {
+        const auto* const change = event.as<zk::trace::StateChanged>();
+        if (change == nullptr) continue;
+
+        if (change->state != zk::trace::ServerState::Stopped || change->zxid.value > 0 || change->epoch > 0)
+            wiped_.erase(event.server);
+        else if (wiped_.insert(event.server).second && wiped_.size() >= ensemble_->view().servers.size())
+            Q_EMIT wasReset();
+    }
+}
+
 void OpenLab::onEvents(const std::vector<Event>& events) {
+    detectReset(events);
     progress_.recordEvents(events);
     log_.append(events);
     quorumStatus_.receiveEvents(events);

@@ -110,6 +110,8 @@ class OpenLab : public QObject {
     void refused(const QString& sentence);
     // Emitted when the servers or the lab's status change.
     void changed();
+    // Emitted when the data of all servers has been wiped, by any program.
+    void wasReset();
     // Emitted each time progress() has sampled the zxids.
     void sampled();
     // Emitted with the error message when an operation on a server fails.
@@ -127,6 +129,7 @@ class OpenLab : public QObject {
     void updatePorts();
     void setGone(bool isGone);
     void updateSession();
+    void detectReset(const std::vector<zk::trace::Event>& events);
     void replaceSessionAfterReset();
     void findPortConflicts();
     void reportRefusal(const QString& sentence);
@@ -145,6 +148,7 @@ class OpenLab : public QObject {
     std::shared_ptr<LabDialer> dialer_;
     QPointer<Session> session_;
     QStringList portProblems_; // The error messages of the servers whose client port is in use.
+    std::set<zk::Sid> wiped_;  // These servers are stopped and have no data.
     bool starting_ = false, closed_ = false, wasReplaced_ = false;
     bool isGone_ = false;           // True if the lab was open, and its files can no longer be read.
     LiveEnsemble::Request request_; // It is performed instead of starting all servers once the lab is open.

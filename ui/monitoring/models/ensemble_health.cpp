@@ -125,7 +125,13 @@ void EnsembleHealth::setLab(OpenLab* lab) {
     if (lab == lab_) return;
     if (lab_) lab_->disconnect(this);
     lab_ = lab;
-    if (lab != nullptr) connect(lab, &OpenLab::changed, this, &EnsembleHealth::followLab);
+    if (lab != nullptr) {
+        connect(lab, &OpenLab::changed, this, &EnsembleHealth::followLab);
+        connect(lab, &OpenLab::wasReset, this, [this] {
+            ++options_.resets;
+            configure();
+        });
+    }
     followLab();
 }
 
@@ -145,6 +151,7 @@ void EnsembleHealth::followLab() {
     if (membership == options_.membership) return;
     options_.membership = std::move(membership);
     options_.mayDial = lab() != nullptr ? lab()->dialer().filter() : nullptr;
+    options_.sessionOpened = lab() != nullptr ? lab()->dialer().sessionListener() : nullptr;
     configure();
 }
 

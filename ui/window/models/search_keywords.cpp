@@ -32,6 +32,7 @@ constexpr KeywordRow kKeywordRows[] = {
     {"lesson.first", QT_TRANSLATE_NOOP("SearchKeywords", "tutorial course learn")},
     {"workspace.classroom", QT_TRANSLATE_NOOP("SearchKeywords", "election votes simulation")},
     {"workspace.operate", QT_TRANSLATE_NOOP("SearchKeywords", "monitor health metrics")},
+    {"panel.requests", QT_TRANSLATE_NOOP("SearchKeywords", "trace requests clients watches")},
     {"panel.zxids", QT_TRANSLATE_NOOP("SearchKeywords", "zxid chart graph")},
     {"window.settings", QT_TRANSLATE_NOOP("SearchKeywords", "preferences options language English Chinese")},
     {"znode.uploadAgain", QT_TRANSLATE_NOOP("SearchKeywords", "synchronise push directory Git")},

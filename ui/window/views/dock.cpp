@@ -304,7 +304,7 @@ void DockArea::putBack() {
         if (dock != first) tabifyDockWidget(first, dock);
         dock->show();
     }
-    first->toFront();
+    defaultDock()->toFront();
     arrange();
 }
 
@@ -363,6 +363,12 @@ void DockArea::arrange() {
     updateBar();
 }
 
+Dock* DockArea::defaultDock() const {
+    for (const auto& [dock, button] : buttons_)
+        if (!dock->panel()->property("panelIsOnRequest").toBool()) return dock;
+    return buttons_.front().first;
+}
+
 Dock* DockArea::frontDock() const {
     for (const auto& [dock, button] : buttons_)
         if (!dock->isHidden() && isAtBottom(dock) && !dock->isCovered()) return dock;
@@ -377,7 +383,8 @@ void DockArea::reveal(const QList<Dock*>& docks) {
         hidden_.removeAll(dock);
         dock->show();
     }
-    (front != nullptr ? front : docks.front())->toFront();
+    Dock* const fallback = docks.contains(defaultDock()) ? defaultDock() : docks.front();
+    (front != nullptr ? front : fallback)->toFront();
 }
 
 QByteArray DockArea::save() {
@@ -401,7 +408,7 @@ void DockArea::showEvent(QShowEvent* event) {
         if (restoreState(state_, kCollapsedLayout)) {
             choiceWithAll_ = true;
         } else {
-            Dock* const first = buttons_.front().first;
+            Dock* const first = defaultDock();
             first->toFront();
             resizeDocks({first}, {std::max(height() * kDockPercent / 100, kUsefulDockHeight)}, Qt::Vertical);
         }

@@ -62,7 +62,8 @@ class DockArea : public QMainWindow {
     explicit DockArea(QWidget* centre, QWidget* parent = nullptr);
 
     // Adds a panel at the bottom. Its tab is the last one, unless its property "panelIsFirst" is true. If the
-    // panel's window title changes later, the tab shows that.
+    // panel's window title changes later, the tab shows that. At first, the panel in front is the first one
+    // whose property "panelIsOnRequest" is not true.
     void add(QWidget* panel, const QString& name, const QString& title);
     // Shown and in front, wherever it stands.
     void bringToFront(QWidget* panel);
@@ -91,6 +92,7 @@ class DockArea : public QMainWindow {
 
   private:
     bool isAtBottom(Dock* dock) const;
+    Dock* defaultDock() const;
     Dock* frontDock() const;
     bool shouldCollapse() const;
     std::optional<bool>& collapseChoice();

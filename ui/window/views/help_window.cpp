@@ -371,6 +371,7 @@ std::span<const HelpTopic> HelpWindow::topics() {
         {"viv::ConnectionImportDialog", "connect.md#import-and-export"},
         {"viv::ConnectionExportDialog", "connect.md#import-and-export"},
         {"viv::EnsemblePanel", "labs.md#managing-labs"},
+        {"viv::RequestsPanel", "testing.md#tracing-requests"},
         {"viv::LogPanel", "labs.md#crashing-and-pausing-servers"},
         {"viv::FaultBar", "testing.md#injecting-faults"},
         {"viv::ClassroomPage", "teach.md#lessons"},

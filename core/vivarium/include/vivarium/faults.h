@@ -67,7 +67,8 @@ class RequestTrace {
     // Returns the oldest unread request, or std::nullopt if none arrives within `timeout`. A request can
     // arrive here slightly after the client has received its response.
     std::optional<TracedRequest> next(std::chrono::milliseconds timeout);
-    // Returns the number of requests that are missing from the trace because they arrived too fast.
+    // Returns the number of requests that are missing from the trace because they arrived too fast. If the
+    // ensemble's own history has overflowed, this includes the missing requests of other sessions.
     std::uint64_t skipped() const;
 
   private:

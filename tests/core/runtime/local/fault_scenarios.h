@@ -3,7 +3,7 @@
 
 #include "tests/core/runtime/local/labs.h"
 
-#include "ensemble/fault_injector.h"
+#include "local/await_requests.h"
 
 #include <algorithm>
 
@@ -65,27 +65,26 @@ struct FaultClient {
     SessionId id = 0;
 };
 
-// Collects the trace of a session as lines such as "getData /a NoNode".
+// Returns the later requests of a session as lines such as "getData /a NoNode".
 class FaultTrace {
   public:
-    explicit FaultTrace(FaultClient& client) {
-        const auto sink = [this](const ensemble::TracedRequest& request, std::uint64_t) {
-            const std::lock_guard lock(mutex_);
-            if (request.isEnd())
-                text_ += "end\n";
-            else if (request.isGap())
-                text_ += "gap at server " + std::to_string(request.server) + "\n";
-            else
-                text_ += request.operation + " " + request.path + " " + request.result +
-                         (request.replyLost ? " lost\n" : "\n");
-        };
-        EXPECT_EQ(
-            outcome([&](auto done) { tracing_ = client.lab.faultInjector()->trace(client.id, sink, done); }),
-            "");
-    }
+    explicit FaultTrace(FaultClient& client)
+        : lab_(*client.lab.faultInjector()), session_(client.id),
+          start_(awaitRequests(lab_).value().page.next) {}
+
     std::string text() const {
-        const std::lock_guard lock(mutex_);
-        return text_;
+        const ensemble::LabRequests read = awaitRequests(lab_, start_).value();
+        std::string text;
+        for (const ensemble::RequestRecord& record : read.page.records) {
+            if (record.type == ensemble::RequestRecord::Type::Gap)
+                text += "gap at server " + std::to_string(record.server) + "\n";
+            if (record.isRequest() && record.session == session_)
+                text += std::string(jute::name(record.op)) + " " + record.path + " " +
+                        std::string(record.resultName()) + (record.replyLost ? " lost\n" : "\n");
+        }
+
+        const auto client = std::ranges::find(read.clients, session_, &ensemble::LabClient::session);
+        return client != read.clients.end() && client->hasEnded() && !client->server ? text + "end\n" : text;
     }
     testing::AssertionResult shows(const std::string& lines) const {
         if (eventually([&] { return text().find(lines) != std::string::npos; }))
@@ -94,9 +93,9 @@ class FaultTrace {
     }
 
   private:
-    mutable std::mutex mutex_;
-    std::string text_;
-    ensemble::Subscription tracing_;
+    ensemble::FaultInjector& lab_;
+    const SessionId session_;
+    const ensemble::RequestCursor start_;
 };
 
 using ensemble::FaultInjector;

@@ -2,7 +2,8 @@
 #include "fault_scenarios.h"
 
 #include "base/rng.h"
-#include "control/request_reports.h"
+#include "control/fault_records.h"
+#include "ensemble/reset.h"
 #include "host/client_links.h"
 #include "host/quorum_links.h"
 #include "local/lab_faults.h"
@@ -270,9 +271,101 @@ TEST_F(LabFaultsTest, ALongPathIsShortenedInTheTrace) {
     start(1);
     FaultClient reader(*lab);
     const FaultTrace trace(reader);
-    EXPECT_FALSE(get(reader.session, "/" + std::string(10 * kTracedPathBytes, 'p')).has_value());
+    EXPECT_FALSE(get(reader.session, "/" + std::string(10 * ensemble::kRecordedPathBytes, 'p')).has_value());
     ASSERT_TRUE(trace.shows("NoNode"));
-    EXPECT_LT(trace.text().size(), 2 * kTracedPathBytes);
+    EXPECT_LT(trace.text().size(), 2 * ensemble::kRecordedPathBytes);
+}
+
+TEST_F(LabFaultsTest, AResetExpiresOlderSessionsInsteadOfRefusingThemForEver) {
+    start(3, 2000);
+    FaultClient old(*lab, -1, 40s);
+    for (int count = 0; count < 5; ++count)
+        ASSERT_TRUE(create(old.session, "/n-", "", jute::CreateMode::PersistentSequential).has_value());
+    for (const ensemble::ResetStep& step : ensemble::resetSteps())
+        ASSERT_EQ(outcome([&](auto done) { step(*lab, done); }), "");
+    ASSERT_TRUE(isUp(*lab, 2));
+    EXPECT_TRUE(old.reaches(client::SessionState::Expired));
+
+    FaultClient fresh(*lab);
+    ASSERT_EQ(fresh.inject(FaultKind::Disconnect), "");
+    EXPECT_TRUE(fresh.reaches(client::SessionState::Connected, 1));
+    EXPECT_EQ(fresh.session.status().session, fresh.id);
+}
+
+TEST_F(LabFaultsTest, TheHistoryHasNoValueAndNoPassword) {
+    start(1);
+    FaultClient writer(*lab);
+    const auto logIn = [](client::Client& client, auto done) {
+        client.addAuth({"digest", "ann:hunter2"}, done);
+    };
+    ASSERT_TRUE(writer.session.ask<void>(logIn, kPatience).has_value());
+    ASSERT_TRUE(create(writer.session, "/pool", "password=hunter2").has_value());
+    ASSERT_TRUE(get(writer.session, "/pool").has_value());
+
+    const ensemble::LabRequests read = awaitRequests(*faults).value();
+    EXPECT_EQ(std::ranges::count(read.page.records, jute::OpCode::Auth, &ensemble::RequestRecord::op), 1);
+    EXPECT_EQ(std::ranges::count(read.page.records, "/pool", &ensemble::RequestRecord::path), 2);
+    EXPECT_EQ(control::encodeRequests(read).find("hunter2"), std::string::npos);
+}
+
+TEST_F(LabFaultsTest, TheHistoryIsBoundedAndCountsWhatItDrops) {
+    start(1);
+    FaultClient reader(*lab);
+    ensemble::RequestCursor cursor = awaitRequests(*faults).value().page.next;
+    for (const std::size_t pathBytes : {std::size_t{1}, ensemble::kRecordedPathBytes / 2}) {
+        constexpr std::size_t kSent = ensemble::kRequestLogRecords + 7;
+        std::size_t responses = 0;
+        reader.session.use([&](client::Client& client) {
+            for (std::size_t count = 0; count < kSent; ++count)
+                client.exists("/" + std::string(pathBytes, 'p'), {}, [&](const auto&) { ++responses; });
+        });
+        ASSERT_TRUE(reader.session.runUntil([&] { return responses == kSent; }, kPatience));
+
+        const ensemble::LabRequests read = awaitRequests(*faults, cursor).value();
+        EXPECT_EQ(std::ssize(read.page.records) + read.page.dropped, std::int64_t{kSent});
+        EXPECT_EQ(read.page.dropped == 7, pathBytes == 1);
+        EXPECT_LT(control::encodeRequests(read).size(), ensemble::kRequestPageBytes + 4096);
+        cursor = read.page.next;
+    }
+}
+
+TEST_F(LabFaultsTest, AllWatchesAreCountedAndSomeAreListed) {
+    start(1);
+    FaultClient watcher(*lab);
+    std::size_t responses = 0;
+    watcher.session.use([&](client::Client& client) {
+        for (std::size_t index = 0; index <= ensemble::kListedWatches; ++index)
+            client.addWatch(
+                "/" + std::to_string(index), jute::AddWatchMode::PersistentRecursive, [](const auto&) {},
+                [&](const auto&) { ++responses; });
+    });
+    ASSERT_TRUE(watcher.session.runUntil([&] { return responses > ensemble::kListedWatches; }, kPatience));
+
+    const ensemble::LabClient listed = awaitRequests(*faults).value().clients.at(0);
+    EXPECT_EQ(listed.watchCount, std::int64_t{ensemble::kListedWatches + 1});
+    ASSERT_EQ(listed.watches.size(), ensemble::kListedWatches);
+    EXPECT_EQ(listed.watches.front().kind, tree::WatchKind::Recursive);
+}
+
+TEST(RequestHistory, ReportsAnExpiryOnceAndForgetsOldClientsWithoutReusingTheirNumbers) {
+    constexpr auto kSessions = SessionId{ensemble::kRememberedEndedClients + 1};
+    ensemble::RequestHistory history;
+    std::map<Sid, ensemble::ServerSessions> servers;
+    for (SessionId session = 1; session <= kSessions; ++session)
+        for (const Sid sid : {1, 2})
+            servers[sid].requests.records.push_back(
+                {.type = ensemble::RequestRecord::Type::Expired, .session = session, .server = sid});
+    history.update(servers, {}, [](SessionId) { return false; });
+
+    const ensemble::LabRequests read = history.read({});
+    EXPECT_EQ(read.page.next.position, kSessions);
+    ASSERT_EQ(read.clients.size(), ensemble::kListedEndedClients);
+    EXPECT_EQ(read.clients.back().number, kSessions);
+
+    history.markConsoleSession(kSessions);
+    EXPECT_EQ(history.read({}).page.records.back().client, -1);
+    history.removeServer(2, {});
+    EXPECT_EQ(history.read({}).page.records.back().type, ensemble::RequestRecord::Type::Gap);
 }
 
 TEST_F(LabFaultsTest, AServerThatNeverRespondsCausesATimeout) {
@@ -338,35 +431,20 @@ TEST(SessionSurvey, OnlyTheCurrentLeaderDecidesThatASessionHasEnded) {
 }
 
 TEST(SessionProbe, CountsTheUnansweredRequestsThatItForgets) {
-    std::vector<ensemble::RequestReport> reports;
+    ensemble::RequestLog log;
     SessionProbe probe;
-    probe.setPlan(1, {{}, {{5, {0, true}}}}, [&](const auto& report) { reports.push_back(report); });
+    probe.recordInto(log, 1);
     server::ClientLink connection;
     connection.session = 5;
     for (std::size_t xid = 0; xid < kProbedRequestLimit + 3; ++xid)
         probe.requested(connection, static_cast<std::int32_t>(xid), jute::OpCode::Sasl,
                         jute::encode(jute::PathRecord{"secret"}));
     probe.closed(connection);
-    ASSERT_EQ(reports.size(), kProbedRequestLimit);
-    EXPECT_EQ(reports.front().skipped, 3U);
-    EXPECT_EQ(reports.front().request.path, "") << "a SASL token is not a path";
-}
 
-TEST(ReportQueue, CountsDroppedReportsAndKeepsThoseOfLostReplies) {
-    control::ReportQueue queue;
-    EXPECT_TRUE(queue.put({{}, 0, 1}));
-    for (std::size_t index = 0; index < control::kReportQueueLimit + 4; ++index)
-        EXPECT_FALSE(queue.put({}));
-    std::size_t taken = 0, skipped = 0, losses = 0;
-    for (auto batch = queue.popBatch(); !batch.empty(); batch = queue.popBatch())
-        for (const ensemble::RequestReport& report : batch) {
-            ++taken;
-            skipped += report.skipped;
-            losses += report.lossTicket != 0;
-        }
-    EXPECT_EQ(taken, control::kReportQueueLimit);
-    EXPECT_EQ(skipped, 5U);
-    EXPECT_EQ(losses, 1U);
+    const ensemble::RequestPage page = log.read({});
+    EXPECT_EQ(page.next.position, std::int64_t{kProbedRequestLimit + 1}) << "one record is the disconnection";
+    EXPECT_EQ(page.next.requests, std::int64_t{kProbedRequestLimit + 3});
+    EXPECT_EQ(page.records.front().path, "") << "a SASL token is not a path";
 }
 
 } // namespace

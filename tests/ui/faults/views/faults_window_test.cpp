@@ -8,7 +8,6 @@
 #include "ui/faults/models/lab_session_list.h"
 #include "ui/faults/views/link_fault_dialog.h"
 #include "ui/faults/views/partition_dialog.h"
-#include "ui/faults/views/request_trace_dialog.h"
 #include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
@@ -21,7 +20,6 @@
 
 #include <QApplication>
 #include <QCheckBox>
-#include <QClipboard>
 #include <QComboBox>
 #include <QContextMenuEvent>
 #include <QElapsedTimer>
@@ -254,42 +252,17 @@ TEST_F(FaultsWindow, AServersConnectionsPageDisconnectsASession) {
     delete details;
 }
 
-TEST_F(FaultsWindow, TheTraceShowsReadsALostResponseAndTheEndOfTheSession) {
-    runCommand("trace requests");
+TEST_F(FaultsWindow, ALostResponseIsListedUntilItHappens) {
+    runCommand("lose the response");
+    ASSERT_TRUE(
+        wait([&] { return child<QPushButton>("applyFault", shown<SessionFaultDialog>())->isEnabled(); }));
     press("applyFault");
-    auto* dialog = shown<RequestTraceDialog>();
-    const RequestTrace& trace = dialog->trace();
-    ASSERT_TRUE(wait([&] { return trace.state() == RequestTrace::State::Tracing; }));
-    app->data("/missing", false, app.get(), [](const auto&) {});
-    choose(*child<QPushButton>("faultsButton", dialog)->menu(), "Lose the response");
     ASSERT_TRUE(barShows(ofApp("next write loses its response"))) << bar();
     create("/lock");
     ASSERT_FALSE(*created);
     EXPECT_TRUE(zk::client::is(created->error(), zk::jute::ErrorCode::ConnectionLoss));
     EXPECT_TRUE(exists("/lock"));
     EXPECT_TRUE(barShows(""));
-
-    const auto copied = [&] {
-        child<QPushButton>("traceCopy", dialog)->click();
-        return QGuiApplication::clipboard()->text();
-    };
-    ASSERT_TRUE(wait([&] { return copied().contains(QLatin1String("\tcreate")); }));
-    EXPECT_TRUE(copied().contains(QLatin1String("\tgetData\t/missing\tNoNode\t"))) << copied().toStdString();
-    child<QLineEdit>("traceFilter", dialog)->setText(QStringLiteral("LOST"));
-    EXPECT_EQ(copied().count(QLatin1Char('\n')), 2);
-    EXPECT_TRUE(copied().contains(QLatin1String("\t/lock\tOK, response lost\t")));
-
-    QLineEdit* const filter = child<QLineEdit>("traceFilter", dialog);
-    filter->setFocus();
-    QTest::keyClick(filter, Qt::Key_Escape);
-    ASSERT_TRUE(dialog->isVisible());
-    EXPECT_TRUE(filter->text().isEmpty());
-
-    child<QPushButton>("faultsButton", dialog)->setFocus();
-    console->lab()->faults().inject({FaultKind::Expire, id});
-    const QLabel& status = *child<QLabel>("traceStatus", dialog);
-    EXPECT_TRUE(wait([&] { return status.text().startsWith(QLatin1String("The session has ended.")); }));
-    EXPECT_EQ(dialog->focusWidget(), child<QLineEdit>("traceFilter", dialog)) << "the table must not scroll";
 }
 
 TEST_F(FaultsWindow, AFaultFromTheCommandLineIsListedAndCleared) {

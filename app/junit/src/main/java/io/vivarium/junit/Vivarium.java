@@ -30,6 +30,7 @@ public final class Vivarium implements BeforeEachCallback, AfterEachCallback {
     private static final List<String> KEEPER =
         List.of("--", "/bin/sh", "-c", "printf '%s\\n' \"$VIV_LAB\"; read -r line; exit 0");
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
+    private static final int REPORTED_REQUESTS = 50;
     private static final AtomicReference<String> USER_OF_OUTER_LAB = new AtomicReference<>();
 
     private final Integer servers; // It is null if the project's file or the default applies.
@@ -64,6 +65,9 @@ public final class Vivarium implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) {
+        if (directories.containsKey(Thread.currentThread()))
+            context.getExecutionException().ifPresent(this::addLastRequests);
+
         directories.remove(Thread.currentThread());
         Viv host = hosts.remove(Thread.currentThread());
         if (host != null) host.finish();
@@ -71,6 +75,9 @@ public final class Vivarium implements BeforeEachCallback, AfterEachCallback {
 
     /** Returns the addresses of the servers. */
     public String connectString() { return parsedStatus().get("connectString").getAsString(); }
+
+    /** Returns the latest requests and events of all clients, one on each line. */
+    public String lastRequests(int count) { return command("trace", "--last", count); }
 
     /** Waits up to a minute until a leader or a standalone server serves clients, and returns its ID. */
     public int leader() {
@@ -166,6 +173,20 @@ public final class Vivarium implements BeforeEachCallback, AfterEachCallback {
             all.add(word.toString());
         all.addAll(List.of("--lab", directory()));
         return Viv.start(all).finish();
+    }
+
+    /** Adds the requests as a suppressed exception, which IDEs and build tools print with the failure. */
+    private void addLastRequests(Throwable failure) {
+        VivariumException note;
+        try {
+            String requests = lastRequests(REPORTED_REQUESTS).stripTrailing();
+            note = new VivariumException("Last ZooKeeper requests:\n" +
+                                         (requests.isEmpty() ? "No client has connected." : requests));
+        } catch (VivariumException error) {
+            note = error;
+        }
+        note.setStackTrace(new StackTraceElement[0]);
+        failure.addSuppressed(note);
     }
 
     /**

@@ -1,0 +1,102 @@
+// The records of what a lab's clients do, and the bounded log that stores them. Each server of a lab has such
+// a log, and the lab merges them when somebody reads its history (see request_history.h). No record contains
+// a znode's value, an ACL or a credential.
+#pragma once
+
+#include "base/time.h"
+#include "ensemble/ring.h"
+#include "jute/client_records.h"
+
+namespace zk::ensemble {
+
+// A log keeps this many records. One read returns at most about this many bytes of them.
+inline constexpr std::size_t kRequestLogRecords = 10'000, kRequestPageBytes = 2 * 1024 * 1024;
+// A recorded path is shortened to about this many bytes.
+inline constexpr std::size_t kRecordedPathBytes = 1024;
+
+// A request with its result, or another event of a session. Pings are not recorded.
+struct RequestRecord {
+    enum class Type : std::int32_t {
+        Request,
+        Connected, // A new session.
+        Reconnected,
+        Disconnected,
+        Expired,
+        Notified, // A watch event.
+        Gap       // An unknown number of the records of `server` are missing. It belongs to no session.
+    };
+
+    Type type = Type::Request;
+    std::int32_t client = 0; // See LabClient::number. It is 0 in a server's log.
+    SessionId session = 0;
+    Sid server = 0;
+    std::int64_t receivedMs = 0; // Milliseconds since 1970.
+    Duration instant{};          // The same moment on the monotonic clock, which orders the records.
+    Duration took{};             // The time until the response was ready. It is 0 for an immediate read.
+    Zxid zxid = {};              // The zxid in the response.
+    jute::OpCode op = jute::OpCode::Error;
+    jute::ErrorCode result = jute::ErrorCode::Ok; // ConnectionLoss if the connection closed without one.
+    std::int32_t mode = 0; // The CreateMode of a create, the AddWatchMode of addWatch, or an EventType.
+    // The number of listed children, the version after setData, or the timeout of a connection in ms.
+    std::int32_t number = 0;
+    bool setsWatch = false;
+    bool replyLost = false;  // True if the connection closed before the response or watch event was sent.
+    std::string path = {};   // A multi has the path of its first operation. The path may be empty.
+    std::string detail = {}; // The path of a new sequential znode, or the address of a connection.
+
+    // This replaces ZK_FIELDS, which accepts only 12 fields.
+    struct JuteRecord;
+    static void visit(auto& self, const auto& visitor) {
+        const auto each = [&visitor](auto&... fields) { (visitor("", fields), ...); };
+        each(self.type, self.client, self.session, self.server, self.receivedMs, self.instant, self.took,
+             self.zxid, self.op, self.result, self.mode, self.number, self.setsWatch, self.replyLost,
+             self.path, self.detail);
+    }
+    bool operator==(const RequestRecord&) const = default;
+
+    bool isRequest() const { return type == Type::Request; }
+    // Returns "OK", or ZooKeeper's name for the error, such as "NoNode".
+    std::string_view resultName() const { return result == jute::ErrorCode::Ok ? "OK" : jute::name(result); }
+};
+
+// A reader's place in a log. The default is the beginning.
+struct RequestCursor {
+    std::int64_t position = 0;
+    std::int64_t requests = 0; // The number of requests before this place, including dropped ones.
+    ZK_FIELDS(RequestCursor, position, requests);
+};
+
+// The result of one read.
+struct RequestPage {
+    std::vector<RequestRecord> records; // The oldest is first.
+    std::int64_t dropped = 0;           // The number of requests after the cursor that are not in `records`.
+    RequestCursor next;
+    ZK_FIELDS(RequestPage, records, dropped, next);
+};
+
+// Use each object on one thread at a time.
+class RequestLog {
+  public:
+    // Appends a record, and drops the oldest one if the log is full.
+    void add(const RequestRecord& record) {
+        if (records_.size() == kRequestLogRecords) records_.pop();
+        records_.push() = record;
+        if (record.isRequest()) ++requests_;
+    }
+    // Counts requests that were dropped before they reached this log.
+    void countDropped(std::int64_t requests) { requests_ += requests; }
+    // Changes the client number in the records of a session.
+    void renumber(SessionId session, std::int32_t client);
+
+    // Returns the latest records after the cursor.
+    RequestPage read(RequestCursor after) const;
+
+  private:
+    Ring<RequestRecord> records_;
+    std::int64_t requests_ = 0;
+};
+
+// Returns true for the operations that can change znodes or the configuration.
+bool changesZnodes(jute::OpCode op);
+
+} // namespace zk::ensemble
