@@ -31,7 +31,8 @@ TARGET = 10
 def java_seconds(folder, tests):
     """Returns the times of the tests with the extension, and with Curator."""
     jars = maven.resolve((HERE / "test_labs/pom.xml").read_text())
-    maven.run("javac", "-proc:none", "-cp", jars, "-d", folder, HERE / "test_labs/Starts.java", *(ROOT / "app/junit/src/main").rglob("*.java"))
+    sources = HERE / "test_labs/Starts.java", *(ROOT / "app/junit/src/main").rglob("*.java")
+    maven.run("javac", "-proc:none", "-cp", jars, "-d", folder, *sources)
 
     def run(kind):
         output = subprocess.check_output(["java", "-cp", f"{jars}:{folder}", "Starts", kind, str(tests)], cwd=folder, text=True)
@@ -84,9 +85,11 @@ def main():
         results = {"JUnit, Curator's TestingCluster": java_seconds(folder, arguments.tests),
                    "pytest, kazoo's harness": [python_seconds(each, folder, arguments.tests) for each in (plugin_lab, kazoo_cluster)]}
 
-    print(f"| Comparison | {arguments.tests} tests, Vivarium | The other | Factor | First test, Vivarium | The other |\n|---|---|---|---|---|---|")
+    print(f"| Comparison | {arguments.tests} tests, Vivarium | The other | Factor | First test, Vivarium | The other |")
+    print("|---|---|---|---|---|---|")
     for title, (ours, theirs) in results.items():
-        print(f"| {title} | {sum(ours):.1f} s | {sum(theirs):.1f} s | {sum(theirs) / sum(ours):.1f} | {ours[0]:.2f} s | {theirs[0]:.2f} s |")
+        factor = sum(theirs) / sum(ours)
+        print(f"| {title} | {sum(ours):.1f} s | {sum(theirs):.1f} s | {factor:.1f} | {ours[0]:.2f} s | {theirs[0]:.2f} s |")
     return 0 if all(sum(theirs) >= TARGET * sum(ours) for ours, theirs in results.values()) else 1
 
 

@@ -33,7 +33,9 @@ void RequestFeed::followEnsemble() {
 void RequestFeed::setActive(bool active) {
     if (!active) return timer_.stop();
     timer_.start();
-    read();
+
+    // The marks of new console sessions may be queued. They must reach the lab before it numbers its clients.
+    QMetaObject::invokeMethod(this, &RequestFeed::read, Qt::QueuedConnection);
 }
 
 void RequestFeed::read() {

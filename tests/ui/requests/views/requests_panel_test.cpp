@@ -38,7 +38,8 @@ class RequestsWindow : public OwnLabWindow {
   protected:
     void SetUp() override {
         LabWindow::SetUp();
-        health(); // The monitor has sessions of its own.
+        // The monitor has sessions of its own.
+        ASSERT_TRUE(wait([this] { return !health().report()->members.empty(); }));
         make("/lock");
         make("/lock/n-", "", zk::jute::CreateMode::EphemeralSequential);
         panel = console->window().findChild<RequestsPanel*>();
@@ -52,8 +53,10 @@ class RequestsWindow : public OwnLabWindow {
     }
     ClientEntries& clients() { return child<ClientEntryList>("requestClients")->entries(); }
     Table& table() { return *child<Table>("tracedRequests"); }
-    void selectLastRow() {
-        table().setCurrentIndex(table().model()->index(table().model()->rowCount() - 1, 0));
+    void selectRow(const char* path) {
+        const QAbstractItemModel& rows = *table().model();
+        table().setCurrentIndex(
+            rows.match(rows.index(0, RequestRows::Path), Qt::DisplayRole, QLatin1String(path)).value(0));
     }
 
     std::string trace(const QStringList& options) {
@@ -89,16 +92,17 @@ TEST_F(RequestsWindow, TheConsolesSessionsAreHiddenUnlessTheUserAsksForThem) {
 
 TEST_F(RequestsWindow, ARowLeadsToItsZnodeAndToItsClientsFaults) {
     EXPECT_FALSE(child<QPushButton>("expireClient")->isEnabled());
-    selectLastRow();
+    selectRow("/lock/n-");
     table().setFocus();
     QTest::keyClick(&table(), Qt::Key_Return);
     EXPECT_TRUE(wait([&] { return tree().openPath() == "/lock/n-0000000000"; }));
-    EXPECT_EQ(child<QLabel>("requestTarget")->text().toStdString(), "Client 1:");
+    ASSERT_EQ(child<QLabel>("requestTarget")->text().toStdString(), "Client 1:");
 
     press("disconnectClient");
     EXPECT_TRUE(shows("1 disconnected server"));
     press("expireClient");
     auto* dialog = shown<SessionFaultDialog>();
+    ASSERT_NE(dialog, nullptr);
     ASSERT_TRUE(wait([&] { return child<QPushButton>("applyFault", dialog)->isEnabled(); }));
     press("applyFault");
     EXPECT_TRUE(shows("1 expired\n"));
