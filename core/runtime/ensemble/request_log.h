@@ -7,6 +7,8 @@
 #include "ensemble/ring.h"
 #include "jute/client_records.h"
 
+#include <memory>
+
 namespace zk::ensemble {
 
 // A log keeps this many records. One read returns at most about this many bytes of them.
@@ -14,17 +16,20 @@ inline constexpr std::size_t kRequestLogRecords = 10'000, kRequestPageBytes = 2 
 // A recorded path is shortened to about this many bytes.
 inline constexpr std::size_t kRecordedPathBytes = 1024;
 
+enum class RequestRecordType : std::int32_t {
+    Request,
+    Connected, // A new session.
+    Reconnected,
+    Disconnected,
+    Expired,
+    Notified, // A watch event.
+    Gap       // An unknown number of the records of one server are missing. It belongs to no session.
+};
+
 // A request with its result, or another event of a session. Pings are not recorded.
-struct RequestRecord {
-    enum class Type : std::int32_t {
-        Request,
-        Connected, // A new session.
-        Reconnected,
-        Disconnected,
-        Expired,
-        Notified, // A watch event.
-        Gap       // An unknown number of the records of `server` are missing. It belongs to no session.
-    };
+template <class Text>
+struct BasicRequestRecord {
+    using Type = RequestRecordType;
 
     Type type = Type::Request;
     std::int32_t client = 0; // See LabClient::number. It is 0 in a server's log.
@@ -40,9 +45,9 @@ struct RequestRecord {
     // The number of listed children, the version after setData, or the timeout of a connection in ms.
     std::int32_t number = 0;
     bool setsWatch = false;
-    bool replyLost = false;  // True if the connection closed before the response or watch event was sent.
-    std::string path = {};   // A multi has the path of its first operation. The path may be empty.
-    std::string detail = {}; // The path of a new sequential znode, or the address of a connection.
+    bool replyLost = false; // True if the connection closed before the response or watch event was sent.
+    Text path = {};         // A multi has the path of its first operation. The path may be empty.
+    Text detail = {};       // The path of a new sequential znode, or the address of a connection.
 
     // This replaces ZK_FIELDS, which accepts only 12 fields.
     struct JuteRecord;
@@ -52,12 +57,14 @@ struct RequestRecord {
              self.zxid, self.op, self.result, self.mode, self.number, self.setsWatch, self.replyLost,
              self.path, self.detail);
     }
-    bool operator==(const RequestRecord&) const = default;
+    bool operator==(const BasicRequestRecord&) const = default;
 
     bool isRequest() const { return type == Type::Request; }
     // Returns "OK", or ZooKeeper's name for the error, such as "NoNode".
     std::string_view resultName() const { return result == jute::ErrorCode::Ok ? "OK" : jute::name(result); }
 };
+
+using RequestRecord = BasicRequestRecord<std::string>;
 
 // A reader's place in a log. The default is the beginning.
 struct RequestCursor {
@@ -74,14 +81,25 @@ struct RequestPage {
     ZK_FIELDS(RequestPage, records, dropped, next);
 };
 
-// Use each object on one thread at a time.
+// A server adds a record for each request, so the log stores records without strings of their own, and their
+// texts in one circular buffer. Use each object on one thread at a time.
 class RequestLog {
   public:
-    // Appends a record, and drops the oldest one if the log is full.
-    void add(const RequestRecord& record) {
+    // A place in that buffer. A record is dropped when later texts have overwritten one of its own.
+    struct Text {
+        std::uint64_t position : 52, size : 12;
+        bool operator==(const Text&) const = default;
+    };
+    using Entry = BasicRequestRecord<Text>;
+
+    // Stores a text for an entry. It is shortened to about kRecordedPathBytes.
+    Text store(std::string_view text);
+    // These append a record, and drop the oldest one if the log is full.
+    void add(const RequestRecord& record);
+    void addEntry(const Entry& entry) {
         if (records_.size() == kRequestLogRecords) records_.pop();
-        records_.push() = record;
-        if (record.isRequest()) ++requests_;
+        records_.push() = entry;
+        if (entry.isRequest()) ++requests_;
     }
     // Counts requests that were dropped before they reached this log.
     void countDropped(std::int64_t requests) { requests_ += requests; }
@@ -92,7 +110,16 @@ class RequestLog {
     RequestPage read(RequestCursor after) const;
 
   private:
-    Ring<RequestRecord> records_;
+    static constexpr std::size_t kLongestText =
+        kRecordedPathBytes + 64; // The suffix of a shortened text fits.
+
+    bool isIntact(Text text) const { return text.size == 0 || textEnd_ - text.position <= kRequestPageBytes; }
+    std::string load(Text text) const;
+
+    Ring<Entry> records_;
+    // A text never wraps around. It continues in the spare bytes at the end instead.
+    std::unique_ptr<char[]> texts_ = std::make_unique_for_overwrite<char[]>(kRequestPageBytes + kLongestText);
+    std::uint64_t textEnd_ = 0;
     std::int64_t requests_ = 0;
 };
 

@@ -1,5 +1,5 @@
-// Ring is a queue that reuses its elements, so that their strings need no new memory. An element keeps its
-// position, which counts all elements that were ever added. Use each object on one thread at a time.
+// Ring is a queue that reuses the memory of its removed elements. An element keeps its position, which counts
+// all elements that were ever added. Use each object on one thread at a time.
 #pragma once
 
 #include <algorithm>

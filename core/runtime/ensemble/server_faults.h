@@ -22,8 +22,7 @@ struct FaultPlan {
     Faults faults; // These are the faults of all sessions, of kThisServer, and of its links.
     // A ticket identifies one FaultKind::LoseReply until its last step.
     std::map<SessionId, std::int64_t> lossTickets = {};
-    // When the data of all servers was last wiped, or 0. The clients of older sessions are told that those
-    // have expired.
+    // The time at which the data of all servers was last wiped, or 0. Older sessions count as expired.
     std::int64_t resetAtMs = 0;
     std::shared_ptr<RequestInterceptor> interceptor = {}; // It is not sent to other processes.
 

@@ -76,13 +76,6 @@ std::int32_t requestedMode(jute::OpCode op, std::string_view body) {
     return body.size() < fromEnd ? 0 : jute::Reader(body.substr(body.size() - fromEnd)).i32();
 }
 
-void assignPath(std::string& target, std::string_view path) {
-    if (path.size() <= ensemble::kRecordedPathBytes)
-        target.assign(path);
-    else
-        target = shortened(path, ensemble::kRecordedPathBytes);
-}
-
 } // namespace
 
 void SessionProbe::recordInto(ensemble::RequestLog& log, Sid sid) {
@@ -140,9 +133,9 @@ void SessionProbe::sent(const server::ClientLink& link, Mark mark) {
 
     Connection& connection = connectionOf(link);
     for (auto& requests = connection.requests; requests.first() < mark.responses; requests.pop())
-        log_->add(requests[requests.first()].record);
+        log_->addEntry(requests[requests.first()].record);
     for (auto& events = connection.notifications; events.first() < mark.notifications; events.pop())
-        log_->add(events[events.first()]);
+        log_->addEntry(events[events.first()]);
 }
 
 void SessionProbe::closed(const server::ClientLink& link) {
@@ -163,8 +156,8 @@ void SessionProbe::closed(const server::ClientLink& link) {
 
     Record record;
     begin(record, Record::Type::Disconnected, link.session);
-    record.detail = hostAndPort(link.address, link.port);
-    log_->add(record);
+    record.detail = log_->store(hostAndPort(link.address, link.port));
+    log_->addEntry(record);
 
     latest_ = {};
     connections_.erase(&link);
@@ -192,7 +185,7 @@ void SessionProbe::begin(Record& record, Record::Type type, SessionId session) c
     record.receivedMs = wall_.ms;
     record.instant = now_ - Instant();
     record.number = 0;
-    record.detail.clear();
+    record.detail = {};
 }
 
 bool SessionProbe::wasReset(SessionId session) const {
@@ -206,8 +199,8 @@ void SessionProbe::connected(const server::ClientLink& link, std::int32_t timeou
     Record record;
     begin(record, isNewSession ? Record::Type::Connected : Record::Type::Reconnected, link.session);
     record.number = timeoutMs;
-    record.detail = hostAndPort(link.address, link.port);
-    log_->add(record);
+    record.detail = log_->store(hostAndPort(link.address, link.port));
+    log_->addEntry(record);
 }
 
 SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std::int32_t xid,
@@ -233,12 +226,12 @@ SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std
     record.op = op;
     record.mode = requestedMode(op, body);
     record.setsWatch = requestsWatch(op, body);
-    assignPath(record.path, requestedPath(op, body));
+    record.path = log_->store(requestedPath(op, body));
     if (!plan_.interceptor) return usual;
 
-    const std::string path = op == jute::OpCode::Multi
-                                 ? shortened(firstWrittenPath(body), ensemble::kRecordedPathBytes)
-                                 : record.path;
+    const std::string path =
+        shortened(op == jute::OpCode::Multi ? firstWrittenPath(body) : requestedPath(op, body),
+                  ensemble::kRecordedPathBytes);
     request.decision = plan_.interceptor->requested({link.session, op, path, record.setsWatch});
     if (request.decision.treatment == Treatment::ServeLast) connection.isCutOff = true;
     return request.decision.treatment == Treatment::LoseRequest ? Action::Disconnect : usual;
@@ -289,7 +282,7 @@ bool SessionProbe::losesReply(const server::ClientLink& link, const jute::TxnHea
     Record& record = request.record;
     if (hasSucceeded && record.op == jute::OpCode::SetData) record.number = result.stat.version;
     if (hasSucceeded && jute::isSequential(static_cast<jute::CreateMode>(record.mode)))
-        assignPath(record.detail, result.path);
+        record.detail = log_->store(result.path);
 
     readClocks();
     complete(connection, *position, write.zxid, result.err, result.path);
@@ -319,14 +312,14 @@ void SessionProbe::notified(const server::ClientLink& link, jute::EventType type
     Record& record = notifications.push();
     begin(record, Record::Type::Notified, link.session);
     record.mode = static_cast<std::int32_t>(type);
-    assignPath(record.path, path);
+    record.path = log_->store(path);
 }
 
 void SessionProbe::expired(SessionId session) {
     readClocks();
     Record record;
     begin(record, Record::Type::Expired, session);
-    log_->add(record);
+    log_->addEntry(record);
 }
 
 } // namespace zk::host

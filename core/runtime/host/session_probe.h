@@ -64,7 +64,7 @@ class SessionProbe final : public server::RequestProbe {
     void expired(SessionId session) override;
 
   private:
-    using Record = ensemble::RequestRecord;
+    using Record = ensemble::RequestLog::Entry;
     using Treatment = ensemble::RequestInterceptor::Treatment;
     struct Request {
         Record record;

@@ -17,7 +17,7 @@ class RequestFeed : public QObject {
     // Sets the lab, which may be null.
     void setLab(LabFaults* lab);
     LabFaults* lab() const { return lab_; }
-    // An inactive feed costs nothing. When it becomes active again, it continues where it has stopped.
+    // An inactive feed costs nothing. When it becomes active again, it reads the missed records.
     void setActive(bool active);
     // Returns the error of the last read, or an empty text.
     const QString& problem() const { return problem_; }

@@ -347,6 +347,21 @@ TEST_F(LabFaultsTest, AllWatchesAreCountedAndSomeAreListed) {
     EXPECT_EQ(listed.watches.front().kind, tree::WatchKind::Recursive);
 }
 
+TEST(RequestLog, DropsARequestWhosePathWasOverwrittenWhileItWaited) {
+    ensemble::RequestLog log;
+    const ensemble::RequestLog::Entry waiting{.path = log.store("/slow")};
+    const std::string path(1000, 'p');
+    for (std::size_t bytes = 0; bytes <= ensemble::kRequestPageBytes; bytes += path.size())
+        log.add({.path = path});
+
+    const ensemble::RequestPage before = log.read({});
+    EXPECT_EQ(std::ranges::count(before.records, path, &ensemble::RequestRecord::path),
+              std::ssize(before.records));
+    log.addEntry(waiting);
+    EXPECT_TRUE(log.read(before.next).records.empty());
+    EXPECT_EQ(log.read(before.next).dropped, 1);
+}
+
 TEST(RequestHistory, ReportsAnExpiryOnceAndForgetsOldClientsWithoutReusingTheirNumbers) {
     constexpr auto kSessions = SessionId{ensemble::kRememberedEndedClients + 1};
     ensemble::RequestHistory history;
