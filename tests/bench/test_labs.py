@@ -9,6 +9,7 @@ It needs Maven, and Debian's kazoo. It exits with 1 unless Vivarium is 10 times 
 """
 import argparse
 import contextlib
+import logging
 import os
 import pathlib
 import subprocess
@@ -78,6 +79,7 @@ def main():
     parser.add_argument("--tests", type=int, default=50)
     arguments = parser.parse_args()
     os.environ["PATH"] = f"{arguments.viv.resolve().parent}{os.pathsep}{os.environ['PATH']}"
+    logging.disable()  # The harness logs each refused connection, and the output of its servers.
     maven.zookeeper()  # A download must not count as the first start.
 
     with tempfile.TemporaryDirectory() as name:

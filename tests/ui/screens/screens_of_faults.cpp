@@ -23,10 +23,9 @@ static void requestsScreen(Tour& tour) {
     std::string first;
     for (zk::net::BlockingSession* const session : {&holder, &waiter}) {
         const auto create = [](Client& client, auto done) {
-            client.create("/queue/lock-", "", zk::jute::openAcl(), zk::jute::CreateMode::EphemeralSequential,
-                          done);
+            client.create("/lock-", "", zk::jute::openAcl(), zk::jute::CreateMode::EphemeralSequential, done);
         };
-        const auto list = [](Client& client, auto done) { client.getChildren("/queue", {}, done); };
+        const auto list = [](Client& client, auto done) { client.getChildren("/", {}, done); };
         const std::string path = session->ask<zk::client::Created>(create, kPatience).value().path;
         if (first.empty()) first = path;
         ASSERT_TRUE(session->ask<zk::client::Children>(list, kPatience).has_value());
@@ -65,7 +64,6 @@ void faultScreens(Tour& tour) {
     lookAt("fault-links", new LinkFaultDialog(faults, 0, &tour.window()));
     lookAt("fault-partition", new PartitionDialog(faults.view().servers, {1}, &tour.window()));
 
-    tour.create("/queue/item-", "", zk::jute::CreateMode::PersistentSequential);
     requestsScreen(tour);
 
     faults.inject({FaultKind::Delay, own, std::chrono::milliseconds(2), std::chrono::milliseconds(1)});
