@@ -23,6 +23,7 @@
 #include <optional>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace viv {
 
@@ -61,7 +62,7 @@ zk::Result<void> checkExportOptions(const QCommandLineParser& parser) {
             return translatedError(
                 QStringLiteral("--%1 cannot be used with this export (--%2); see --help").arg(name, option));
 
-    if (!parser.positionalArguments().isEmpty())
+    if (!isCourse && !parser.positionalArguments().isEmpty())
         return translatedError(
             QStringLiteral("unexpected argument “%1”; see --help").arg(parser.positionalArguments().first()));
 
@@ -127,9 +128,8 @@ void warnIfChineseFontIsMissing() {
 void addExportOptions(QCommandLineParser& parser) {
     parser.addOptions({
         {kCourseOption,
-         QStringLiteral(
-             "Write index.html and an HTML page for each built-in lesson to DIR, then exit. Needs no "
-             "display."),
+         QStringLiteral("Write index.html and an HTML page for each built-in lesson, and for each lesson "
+                        "file that follows, to DIR, then exit. Needs no display."),
          QStringLiteral("DIR")},
         {kLessonOption,
          QStringLiteral("Export a lesson file or a built-in lesson to the --output file, then exit. Needs no "
@@ -165,7 +165,14 @@ int runExport(const QCommandLineParser& parser) {
     const auto stage = zk::local::makeStage(zk::sim::openSimulation);
 
     if (parser.isSet(kCourseOption)) {
-        CourseExport course(*stage, parser.value(kCourseOption));
+        std::vector<CourseExport::Page> own;
+        for (const QString& file : parser.positionalArguments()) {
+            auto lesson = readLessonToExport(file);
+            if (!lesson) return kExportFailed;
+            own.push_back({QFileInfo(file).completeBaseName(), std::move(*lesson)});
+        }
+
+        CourseExport course(*stage, parser.value(kCourseOption), own);
         return completeExport(course, course.indexFile());
     }
 

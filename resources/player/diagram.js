@@ -150,6 +150,20 @@ class Diagram {
     }));
   }
 
+  /**
+   * Returns a new, still image of a frame.
+   * @param {number[]} frame
+   */
+  copyOf(frame) {
+    const svg = createSvg('svg', {viewBox: `0 0 ${frame[0] / 10} ${frame[1] / 10}`});
+    for (const {origin, shapes} of this.itemsOf(frame)) {
+      const group = createSvg('g', {transform: `translate(${origin})`});
+      group.append(...shapes.map(drawShape));
+      svg.append(group);
+    }
+    return svg;
+  }
+
   hideTooltip() {
     this.explain(null, 0, 0);
   }

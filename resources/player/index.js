@@ -17,6 +17,7 @@ function lessonCard(lesson, number) {
 
 startPage(() => {
   const {groups} = /** @type {IndexLanguage} */ (pageData.languages[language]);
+  writeAddress({});
   let number = 0;
   byId('groups').replaceChildren(...groups.map((group) => {
     const section = create('section'), list = create('ol');

@@ -1,6 +1,6 @@
 // What all exported pages share: the embedded data, the language and the theme. A page makes no network requests, and
 // inserts every text as text, never as markup. ui/slides/views/web_page.cpp joins the scripts of a page into one.
-/* exported create, linkTo, startPage */
+/* exported create, linkTo, startPage, urlOptions, writeAddress */
 'use strict';
 
 /**
@@ -30,10 +30,10 @@ function create(tag, text = '') {
 
 /** @type {{languages: Language[]}} */
 const pageData = JSON.parse(byId('data').textContent || '');
-// The URL fragment sets the initial state, for example page.html#language=zh_CN&theme=dark.
-const urlOptions = new URLSearchParams(location.hash.slice(1));
+// The URL fragment has the state, for example page.html#step=2&language=zh_CN&theme=dark.
+const urlOptions = () => new URLSearchParams(location.hash.slice(1));
 // The language and the theme, if the reader has chosen them. Links pass them on to the other pages.
-const choices = new URLSearchParams([...urlOptions].filter(([name]) => name === 'language' || name === 'theme'));
+const choices = new URLSearchParams();
 // The index of the current language in pageData.languages.
 let language = 0;
 
@@ -42,7 +42,21 @@ let language = 0;
  * @param {string} file
  */
 function linkTo(file) {
-  return choices.toString() ? `${file}#${choices}` : file;
+  return choices.toString() ? `${encodeURIComponent(file)}#${choices}` : encodeURIComponent(file);
+}
+
+/** @param {URLSearchParams} options */
+function adoptChoices(options) {
+  for (const [name, value] of options) if (name === 'language' || name === 'theme') choices.set(name, value);
+}
+
+/**
+ * Puts the choices and any other options into the address, without adding to the browser's history.
+ * @param {Record<string, string>} others
+ */
+function writeAddress(others) {
+  const fragment = `#${new URLSearchParams([...Object.entries(others), ...choices])}`;
+  if (fragment !== (location.hash || '#')) history.replaceState(null, '', fragment);
 }
 
 function preferredLanguage() {
@@ -70,7 +84,7 @@ function showLanguage() {
 }
 
 /**
- * Sets up the language and the theme. Calls `render` now, and again whenever one of them changes.
+ * Sets up the language and the theme. Calls `render` now, and again whenever one of them or the address changes.
  * @param {() => void} render
  */
 function startPage(render) {
@@ -78,17 +92,32 @@ function startPage(render) {
   const update = () => {
     root.dataset.theme = choices.get('theme') || (systemIsDark.matches ? 'dark' : 'light');
     language = preferredLanguage();
+    window.name = String(choices); // The browser keeps it for this tab, so that Back does not lose the choices.
     showLanguage();
     render();
   };
   /** @param {string} name @param {string} value */
   const choose = (name, value) => {
     choices.set(name, value);
-    location.replace(`#${choices}`); // The choice survives a reload.
     update();
   };
   byId('language').onclick = () => choose('language', pageData.languages[(language + 1) % pageData.languages.length].code);
   byId('theme').onclick = () => choose('theme', root.dataset.theme === 'dark' ? 'light' : 'dark');
   systemIsDark.addEventListener('change', update);
+  addEventListener('beforeprint', () => { root.dataset.theme = 'light'; });
+  addEventListener('afterprint', update);
+  addEventListener('hashchange', () => {
+    adoptChoices(urlOptions());
+    update();
+  });
+  addEventListener('pageshow', ({persisted}) => {
+    if (!persisted) return;
+    adoptChoices(new URLSearchParams(window.name));
+    update();
+  });
+
+  const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  adoptChoices(urlOptions());
+  if (visit && visit.type === 'back_forward') adoptChoices(new URLSearchParams(window.name));
   update();
 }

@@ -43,6 +43,11 @@ const state = {
    * @type {Map<number, number>}
    */
   chosen: new Map(),
+  /**
+   * The wrong answers that the reader has tried since the question appeared.
+   * @type {Set<number>}
+   */
+  tried: new Set(),
   view: show.view,
 };
 
@@ -52,6 +57,7 @@ const stepTexts = () => show.steps[state.step].texts[language];
 const duration = () => samples()[samples().length - 1].ms;
 const isOver = () => state.ms >= duration();
 const isRevealed = () => state.chosen.has(state.step);
+const isOpenQuestion = () => state.asks && !isRevealed();
 const isFinished = () => isOver() && state.step + 1 === show.steps.length && (!stepTexts().question || (state.asks && isRevealed()));
 
 // --- Rendering ---
@@ -65,6 +71,7 @@ function renderDiagram() {
   diagram.show(sample.frames[frame], next.frames[frame], moves ? (state.ms - sample.ms) / (next.ms - sample.ms) : 0);
   const status = show.pool.texts[sample.status[view]];
   const clock = sample.at < 10000 ? `${sample.at.toFixed(1)} ms` : `${(sample.at / 1000).toFixed(3)} s`;
+  byId('diagram').style.setProperty('--units', String(sample.frames[frame][1] / 10));
   diagram.svg.setAttribute('aria-label', show.pool.texts[sample.description[view]] || status);
   byId('status').textContent = status;
   byId('clock').textContent = clock;
@@ -93,15 +100,21 @@ function setButtons(id, buttons) {
 /** @param {Question} question @param {number} index */
 function answerButton(question, index) {
   const button = create('button'), key = question.keys[index], text = question.answers[index];
-  const verdict = !isRevealed() ? '' : index === question.right ? 'right' : index === state.chosen.get(state.step) ? 'wrong' : '';
+  const verdict = state.tried.has(index) ? 'wrong' : isRevealed() && index === question.right ? 'right' : '';
   const label = verdict ? {right: '✓', wrong: '✗'}[verdict] : key === text ? '' : key;
   if (label) button.append(create('kbd', label));
   button.append(create('span', text));
   button.className = verdict;
-  button.disabled = isRevealed();
+  button.disabled = isRevealed() || state.tried.has(index);
   if (verdict) button.setAttribute('aria-label', `${words()[verdict]} ${text}`);
-  button.onclick = () => reveal(index);
+  button.onclick = () => answer(index);
   return button;
+}
+
+/** @param {Question} question */
+function feedbackOn(question) {
+  if (!isRevealed()) return state.tried.size > 0 ? words().retry : '';
+  return state.chosen.get(state.step) === question.right ? `${words().correct} ${question.why}` : question.why;
 }
 
 function renderBand() {
@@ -109,7 +122,7 @@ function renderBand() {
   setText('caption', question ? '' : isOver() ? caption : playing);
   byId('caption').className = isSentence && !question ? 'sentence' : '';
   setText('ask', question ? question.ask : '');
-  setText('why', question && isRevealed() ? question.why : '');
+  setText('why', question ? feedbackOn(question) : '');
   setButtons('answers', question ? question.answers.map((_, index) => answerButton(question, index)) : []);
   byId('question').hidden = !question;
   byId('question').className = isRevealed() ? 'revealed' : '';
@@ -139,7 +152,14 @@ function stepButton(step) {
 
 function forwardLabel() {
   if (isFinished()) return show.next ? words().next : show.index ? words().index : words().again;
-  return state.asks && !isRevealed() ? words().reveal : words().forward;
+  return isOpenQuestion() ? words().reveal : words().forward;
+}
+
+/** @param {string} id @param {boolean} isDisabled */
+function setDisabled(id, isDisabled) {
+  // Some browsers send no key events while a disabled control has the focus.
+  if (isDisabled && byId(id) === document.activeElement) byId('forward').focus({preventScroll: true});
+  byId(id).toggleAttribute('disabled', isDisabled);
 }
 
 function render() {
@@ -150,15 +170,37 @@ function render() {
   setText('subtitle', stepLabel(state.step));
   setText('forward', forwardLabel());
   byId('play').setAttribute('aria-pressed', String(state.animation !== 0));
-  for (const control of [byId('play'), slider]) {
-    // Some browsers send no key events while a disabled control has the focus.
-    if (duration() === 0 && control === document.activeElement) byId('forward').focus({preventScroll: true});
-    control.toggleAttribute('disabled', duration() === 0);
-  }
+  setDisabled('play', duration() === 0);
+  setDisabled('time', duration() === 0);
+  setDisabled('back', state.step === 0 && !state.asks);
   byId('index').hidden = !show.index;
   byId('index').setAttribute('href', linkTo(show.index || ''));
   viewList.replaceChildren(...show.views.map((name, index) => new Option(words()[name], name, false, index === state.view)));
   viewList.hidden = show.views.length < 2;
+  writeAddress({step: String(state.step + 1)});
+}
+
+// Fills the part of the page that is printed: the end of every step with its question, and then the answers.
+function renderHandout() {
+  const answers = create('section');
+  const sections = show.steps.map((step, index) => {
+    const {title, caption, question} = step.texts[language], section = create('section');
+    const number = words().step.replace('%1', String(index + 1)).replace('%2', String(show.steps.length));
+    const frame = step.samples[step.samples.length - 1].frames[2 * (language * show.views.length + state.view)];
+    section.append(create('h2', [number, title].filter(Boolean).join(' · ')), diagram.copyOf(frame), create('p', caption));
+    if (!question) return section;
+
+    const choiceText = (/** @type {number} */ each) =>
+      question.keys[each] === question.answers[each] ? question.keys[each] : `(${question.keys[each]}) ${question.answers[each]}`;
+    section.append(create('h3', question.ask), ...question.answers.map((_, each) => create('p', choiceText(each))));
+    answers.append(create('h3', `${number} · ${choiceText(question.right)}`), create('p', question.why));
+    return section;
+  });
+
+  answers.id = 'solutions';
+  answers.hidden = !answers.hasChildNodes();
+  answers.prepend(create('h2', words().answers));
+  byId('handout').replaceChildren(...sections, answers);
 }
 
 // --- Playback ---
@@ -207,6 +249,7 @@ function startStep(step) {
   state.reached = Math.max(state.reached, step);
   state.ms = 0;
   state.asks = false;
+  state.tried.clear();
   if (reducesMotion.matches) pauseAt(duration());
   else play();
   diagram.svg.scrollIntoView({block: 'nearest'});
@@ -215,6 +258,17 @@ function startStep(step) {
 /** @param {number} choice */
 function reveal(choice) {
   state.chosen.set(state.step, choice);
+  showQuestion();
+}
+
+/**
+ * After a wrong answer, the question stays open.
+ * @param {number} choice
+ */
+function answer(choice) {
+  const {question} = stepTexts();
+  if (question && choice === question.right) return reveal(choice);
+  state.tried.add(choice);
   showQuestion();
 }
 
@@ -227,12 +281,13 @@ function showQuestion() {
 function goForward() {
   if (!isOver()) pauseAt(duration());
   else if (stepTexts().question && !state.asks) showQuestion();
-  else if (state.asks && !isRevealed()) reveal(-1);
+  else if (isOpenQuestion()) reveal(-1);
   else if (!isFinished()) startStep(state.step + 1);
   else if (show.next) location.assign(linkTo(show.next));
 }
 
 function goBack() {
+  state.tried.clear();
   if (state.asks) {
     state.asks = state.chosen.delete(state.step); // Leaving an answer hides it again.
     render();
@@ -243,8 +298,12 @@ function goBack() {
   }
 }
 
-// The main button also leaves the last lesson, or starts a single lesson again.
-function pressForward() {
+/**
+ * The main button also leaves the last lesson, or starts a single lesson again.
+ * @param {MouseEvent} event
+ */
+function pressForward(event) {
+  if (event.detail > 1 && isOpenQuestion()) return; // A double click must not reveal the answer.
   if (!isFinished() || show.next) return goForward();
   if (show.index) return location.assign(linkTo(show.index));
   state.chosen.clear();
@@ -268,18 +327,21 @@ function actionOf({key, target, ctrlKey, altKey, metaKey}) {
     Object.assign(actions, {ArrowRight: goForward, ArrowLeft: goBack, Home: () => pauseAt(0), End: () => pauseAt(duration())});
   if (!hasFocus('button, select, a')) Object.assign(actions, {' ': playOrPause, Enter: goForward});
   if (hasFocus('#diagram')) Object.assign(actions, {ArrowDown: () => diagram.explainNext(1), ArrowUp: () => diagram.explainNext(-1)});
-  const {question} = stepTexts(), keys = question && state.asks && !isRevealed() ? question.keys : [];
+  const {question} = stepTexts(), keys = question && isOpenQuestion() ? question.keys : [];
   const choice = keys.findIndex((each, index) => [each, 'ABCDEFGHI'[index]].includes(key.toUpperCase()));
-  return choice >= 0 ? () => reveal(choice) : actions[key];
+  return choice >= 0 ? () => answer(choice) : actions[key];
 }
 
-// Opens the position that the URL fragment names: step=3, or at=600 for a time in milliseconds.
-function openPosition() {
-  if (!urlOptions.has('at')) {
-    const step = Math.floor(Number(urlOptions.get('step'))) || 1;
+/**
+ * Opens the position that a URL fragment names: step=3, or at=600 for a time in milliseconds.
+ * @param {URLSearchParams} options
+ */
+function openPosition(options) {
+  if (!options.has('at')) {
+    const step = Math.floor(Number(options.get('step'))) || 1;
     return startStep(Math.max(1, Math.min(step, show.steps.length)) - 1);
   }
-  const isReached = (/** @type {Sample} */ sample) => sample.at <= Number(urlOptions.get('at'));
+  const isReached = (/** @type {Sample} */ sample) => sample.at <= Number(options.get('at'));
   state.step = state.reached = Math.max(0, show.steps.filter((step) => isReached(step.samples[0])).length - 1);
   pauseAt((samples().filter(isReached).pop() || samples()[0]).ms);
 }
@@ -288,8 +350,15 @@ addEventListener('keydown', (event) => {
   const action = actionOf(event);
   if (!action) return;
   event.preventDefault();
-  action();
+  if (!(event.repeat && action === goForward && isOpenQuestion())) action(); // A held key stops at a question.
 });
+// Rendering rewrites the address, so the position comes from the event.
+addEventListener('hashchange', ({newURL}) => {
+  const options = new URLSearchParams(new URL(newURL).hash.slice(1));
+  adoptChoices(options);
+  openPosition(options);
+});
+addEventListener('beforeprint', renderHandout);
 byId('back').onclick = goBack;
 byId('play').onclick = playOrPause;
 byId('forward').onclick = pressForward;
@@ -304,5 +373,6 @@ document.body.className = show.views.length > 1 ? 'recording' : 'lesson';
 if (show.views.length > 1 && show.steps.every((step) => step.samples.length === 1))
   for (const id of ['play', 'time', 'clock', 'speed']) byId(id).hidden = true;
 byId('band').hidden = show.steps.every((step) => step.texts.every(({caption, question}) => !caption && !question));
+const firstOptions = urlOptions();
 startPage(render);
-openPosition();
+openPosition(firstOptions);

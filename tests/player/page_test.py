@@ -4,6 +4,7 @@
 VIVARIUM names the program, and CLASSROOM_TEST the test program that exports a replay as the menu does.
 If VIV_PICTURES names a directory, screenshots are saved there for review.
 """
+import base64
 import itertools
 import json
 import os
@@ -39,6 +40,16 @@ steps:
     do: crash 3
     until: [2 is LEADING]
     slower: 300
+"""
+OWN_LESSON = """
+title: Five servers
+servers: 5
+steps:
+  - title: {en: The client stores a setting., zh: 客户端保存一项设置。}
+    show: overview
+    draw: [clients, values, states, zxids, epochs]
+    do: [start all, "A@1: create /db sqlite"]
+    until: all have committed /db
 """
 # Returns what a reader sees.
 SEEN = """(() => {
@@ -169,7 +180,8 @@ class Course(BrowserTest):
         cls.course.mkdir()
         (cls.course / "index.html").write_text('<meta name="generator" content="Vivarium page 1">An earlier export')
         (cls.course / "notes.txt").write_text("mine")
-        export("--export-course", cls.course)
+        (FOLDER / "my #1.yaml").write_text(OWN_LESSON)
+        export("--export-course", cls.course, FOLDER / "my #1.yaml")
         cls.settings = [path for path in HOME.rglob("*") if "vivarium" in path.name.lower()]
         cls.index = data_of(cls.course / "index.html")["languages"]
         cls.files = [lesson["file"] for group in cls.index[0]["groups"] for lesson in group["lessons"]]
@@ -204,7 +216,7 @@ class Course(BrowserTest):
 
     def test_the_export_has_every_lesson_and_leaves_other_files_and_the_settings_alone(self):
         lessons = list((HERE.parents[1] / "resources/lessons").glob("*.yaml"))
-        self.assertEqual(len(self.files), len(lessons))
+        self.assertEqual(self.files[len(lessons):], ["my #1.html"])
         self.assertEqual(sorted(path.name for path in self.course.iterdir()), sorted(["index.html", "notes.txt", *self.files]))
         self.assertEqual((self.course / "notes.txt").read_text(), "mine")
         self.assertEqual(self.settings, [])
@@ -221,6 +233,27 @@ class Course(BrowserTest):
                     self.browser.set_screen(*size)
                     self.assertEqual(self.browser.evaluate(f"{UNREADABLE}({least_text})"), [])
             self.assertEqual(data_of(self.course / file)["next"], [*self.files, ""][number + 1])
+
+    def test_a_lecturers_lesson_is_listed_last(self):
+        self.open(self.course / "index.html", "language=en")
+        self.browser.load(lambda: self.browser.evaluate("[...document.querySelectorAll('#groups a')].pop().click()"))
+        self.assertEqual(self.seen()["drawn"].count("db = sqlite"), 5)
+        self.picture("own-lesson")
+
+    def test_back_to_the_index_keeps_the_language_of_the_lesson(self):
+        browser = self.browser
+        self.open(self.course / "index.html", "language=en")
+        browser.load(lambda: browser.click("#groups a"))
+        browser.click("#language")
+        history = browser.call("Page.getNavigationHistory")
+        browser.load(lambda: browser.call("Page.navigateToHistoryEntry", entryId=history["entries"][history["currentIndex"] - 1]["id"]))
+        self.assertEqual(browser.evaluate("[location.pathname.split('/').pop(), document.documentElement.lang]"), ["index.html", "zh-CN"])
+
+    def test_a_small_phone_scrolls_instead_of_shrinking_the_diagram(self):
+        self.open(self.course / "five-one-after-another.html", "language=en", "phone", motion="reduce")
+        self.browser.set_screen(360, 640, True)
+        faults = self.browser.evaluate(f"{UNREADABLE}(9)")
+        self.assertEqual([fault for fault in faults if "scale" in fault], [])
 
     def test_links_keep_the_language_and_the_theme(self):
         browser, place = self.browser, "[location.pathname.split('/').pop(), document.documentElement.lang, document.title]"
@@ -266,10 +299,52 @@ class TeachersLesson(BrowserTest):
         visible = self.browser.evaluate("[...document.querySelectorAll('header, main, footer')].map((each) => each.outerHTML).join()")
         self.assertNotRegex(visible, 'Secret title|The larger ID wins|class="right"')
         wrong = self.seen("1")
-        self.assertEqual((wrong["marks"], wrong["why"]), (["right", "wrong", ""], "The larger ID wins."))
+        self.assertEqual((wrong["marks"], wrong["why"]), (["", "wrong", ""], "That is not correct. Try again."))
+        self.assertEqual(self.seen("2")["marks"], ["right", "wrong", ""])
+        self.seen("PageUp")
+        right = self.seen("2")
+        self.assertEqual((right["marks"], right["why"]), (["right", "", ""], "Correct. The larger ID wins."))
         second = self.seen("PageDown")
         self.assertEqual((second["subtitle"], second["caption"].count("never lost")), ("Step 2 of 2 · Secret title", 30))
-        self.assertEqual([self.seen(key) for key in ("PageUp", "ArrowLeft", "PageUp", "PageUp")], [wrong, question, caption, caption])
+        self.assertEqual([self.seen(key) for key in ("PageUp", "ArrowLeft", "PageUp", "PageUp")], [right, question, caption, caption])
+        self.assertTrue(self.browser.evaluate("document.getElementById('back').disabled"))
+
+    def test_a_held_key_and_a_double_click_stop_at_a_question(self):
+        self.open(self.page, motion="reduce")
+        for _ in range(5):
+            self.browser.call("Input.dispatchKeyEvent", type="keyDown", key="ArrowRight", autoRepeat=True)
+        self.browser.evaluate("document.getElementById('forward').dispatchEvent(new MouseEvent('click', {detail: 2}))")
+        seen = self.seen()
+        self.assertEqual((bool(seen["ask"]), seen["why"]), (True, ""))
+
+    def test_the_address_follows_the_step_and_the_page_follows_the_address(self):
+        browser = self.browser
+        self.open(self.page, "language=en", motion="reduce")
+        self.seen("PageDown", "PageDown", "PageDown")
+        browser.click("#theme")
+        self.assertEqual(browser.evaluate("location.hash"), "#step=2&language=en&theme=dark")
+        browser.load(lambda: browser.call("Page.reload"))
+        self.assertIn("Step 2 of 2", self.seen()["subtitle"])
+
+        browser.evaluate("location.hash = 'step=1&language=zh_CN&theme=light'")
+        browser.wait_for("document.documentElement.lang === 'zh-CN' && document.documentElement.dataset.theme === 'light'")
+        self.assertEqual(self.seen()["caption"], "三台服务器启动。")
+        browser.evaluate("history.back()")
+        browser.wait_for("document.documentElement.lang === 'en'")
+        self.assertIn("Step 2 of 2", self.seen()["subtitle"])
+
+    def test_printing_gives_every_step_and_then_the_answers(self):
+        self.open(self.page, "language=en&theme=dark", motion="reduce")
+        pdf = base64.b64decode(self.browser.call("Page.printToPDF")["data"])
+        self.assertGreaterEqual(len(re.findall(rb"/Type /Page\b", pdf)), 2)
+        if PICTURES:
+            pathlib.Path(PICTURES, "handout.pdf").write_bytes(pdf)
+        first, second, answers = self.browser.evaluate("[...document.getElementById('handout').children].map((each) => each.textContent)")
+        for part, texts in ((first, ("LEADING", MARKUP, "Who leads")), (second, ("CRASHED", "never lost")), (answers, ("larger ID wins",))):
+            for text in texts:
+                self.assertIn(text, part)
+        self.assertNotIn("larger ID wins", first + second)
+        self.assertEqual(self.browser.evaluate("document.documentElement.dataset.theme"), "dark")
 
     def test_the_clicker_works_whichever_control_has_the_focus(self):
         self.open(self.page, motion="reduce")
@@ -310,7 +385,7 @@ class TeachersLesson(BrowserTest):
             browser.wait_for("document.querySelector('#answers button')")
             browser.tap("#answers button")
             browser.wait_for("document.querySelector('#answers .right')")
-            self.assertEqual((self.seen()["why"], browser.evaluate(tooltip)), ("ID 较大者当选。", ""))
+            self.assertEqual((self.seen()["why"], browser.evaluate(tooltip)), ("回答正确。 ID 较大者当选。", ""))
             self.picture(f"answer-{screen}")
 
     def test_the_keyboard_reaches_the_explanations(self):
@@ -393,6 +468,8 @@ class CommandLine(unittest.TestCase):
         output = ("--output", FOLDER / "broken.html")
         self.assertFails(1, "broken.yaml:4:", "--export-lesson", FOLDER / "broken.yaml", *output)
         self.assertFails(1, "“nothing” is neither a file nor a built-in lesson", "--export-lesson", "nothing", *output)
+        (FOLDER / "index.yaml").write_text(OWN_LESSON)
+        self.assertFails(1, "two pages named index.html", "--export-course", FOLDER / "unused", FOLDER / "index.yaml")
         self.assertFails(2, "requires --output", "--export-lesson", "three-together")
         self.assertFails(2, "is empty", "--export-course", "")
         self.assertFails(2, "--ensemble cannot be used", "--export-course", FOLDER / "unused", "--ensemble", "3")

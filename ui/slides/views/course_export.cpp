@@ -16,6 +16,7 @@
 #include <QUrl>
 
 #include <memory>
+#include <set>
 #include <utility>
 
 namespace viv {
@@ -24,28 +25,6 @@ namespace {
 
 QString courseIndexName() {
     return QStringLiteral("index.html");
-}
-
-// Returns the file name of a built-in lesson's page, or an empty string after the last lesson. The name has
-// no number, so links remain valid when lessons are added.
-QString coursePageName(std::size_t lesson) {
-    const auto all = zk::lesson::shipped();
-    return lesson < all.size() ? fromUtf8(all[lesson].name) + QLatin1String(".html") : QString();
-}
-
-QJsonArray courseGroups() {
-    const auto& lessons = builtInLessons();
-    QJsonArray groups, members;
-    for (std::size_t index = 0; index < lessons.size(); ++index) {
-        const zk::lesson::Lesson& lesson = lessons[index];
-        members.append(QJsonObject{{QStringLiteral("file"), coursePageName(index)},
-                                   {QStringLiteral("title"), plainTextOf(lesson.title)},
-                                   {QStringLiteral("about"), plainTextOf(lesson.about)}});
-        if (index + 1 == lessons.size() || lessons[index + 1].group != lesson.group)
-            groups.append(QJsonObject{{QStringLiteral("title"), plainTextOf(lesson.group)},
-                                      {QStringLiteral("lessons"), std::exchange(members, {})}});
-    }
-    return groups;
 }
 
 // Returns the folder itself if it is empty or already has a course, and otherwise a subfolder.
@@ -77,8 +56,33 @@ void reportCourseExport(QWidget& parent, const QString& index, const zk::Result<
 
 } // namespace
 
-CourseExport::CourseExport(zk::ensemble::Stage& stage, const QString& directory)
-    : stage_(stage), directory_(directory) {}
+CourseExport::CourseExport(zk::ensemble::Stage& stage, const QString& directory, const std::vector<Page>& own)
+    : stage_(stage), directory_(directory) {
+    for (const zk::lesson::Shipped& shipped : zk::lesson::shipped())
+        pages_.push_back({fromUtf8(shipped.name), builtInLessons()[pages_.size()]});
+    pages_.insert(pages_.end(), own.begin(), own.end());
+}
+
+// Returns the file name of a page, or an empty string after the last one.
+QString CourseExport::pageFile(std::size_t index) const {
+    return index < pages_.size() ? pages_[index].name + QLatin1String(".html") : QString();
+}
+
+QJsonArray CourseExport::groups() const {
+    QJsonArray all, members;
+    for (std::size_t index = 0; index < pages_.size(); ++index) {
+        const zk::lesson::Lesson& lesson = pages_[index].lesson;
+        members.append(QJsonObject{{QStringLiteral("file"), pageFile(index)},
+                                   {QStringLiteral("title"), plainTextOf(lesson.title)},
+                                   {QStringLiteral("about"), plainTextOf(lesson.about)}});
+        if (index + 1 < pages_.size() && pages_[index + 1].lesson.group == lesson.group) continue;
+
+        const QString title = lesson.group.empty() ? tr("More lessons") : plainTextOf(lesson.group);
+        all.append(QJsonObject{{QStringLiteral("title"), title},
+                               {QStringLiteral("lessons"), std::exchange(members, {})}});
+    }
+    return all;
+}
 
 QString CourseExport::indexFile() const {
     return directory_.filePath(courseIndexName());
@@ -86,6 +90,13 @@ QString CourseExport::indexFile() const {
 
 // Checks that the files can be written, so that the export fails before it takes any time.
 zk::Result<void> CourseExport::checkDestination() const {
+    // Some file systems ignore case.
+    std::set<QString> files{courseIndexName()};
+    for (std::size_t page = 0; page < pages_.size(); ++page)
+        if (!files.insert(pageFile(page).toLower()).second)
+            return translatedError(tr("The course would have two pages named %1. Rename your lesson's file.")
+                                       .arg(pageFile(page)));
+
     const QString name = QDir::toNativeSeparators(directory_.path());
     if (!QDir().mkpath(directory_.path()))
         return translatedError(
@@ -96,8 +107,8 @@ zk::Result<void> CourseExport::checkDestination() const {
         return translatedError(tr("Cannot write to the directory %1: %2. Choose another directory.")
                                    .arg(name, probe.errorString()));
     auto allowed = WebPage::checkReplaceable(indexFile(), true);
-    for (std::size_t lesson = 0; allowed && lesson < builtInLessons().size(); ++lesson)
-        allowed = WebPage::checkReplaceable(directory_.filePath(coursePageName(lesson)), true);
+    for (std::size_t lesson = 0; allowed && lesson < pages_.size(); ++lesson)
+        allowed = WebPage::checkReplaceable(directory_.filePath(pageFile(lesson)), true);
     return allowed;
 }
 
@@ -107,15 +118,15 @@ void CourseExport::render() {
 }
 
 void CourseExport::renderNext() {
-    const std::size_t lesson = files_.size(), count = builtInLessons().size();
+    const std::size_t lesson = files_.size(), count = pages_.size();
     if (lesson == count) { // The index is written last, so it never links to a missing page.
         files_.push_back({indexFile(), indexPage()});
         return Q_EMIT rendered(files_);
     }
 
-    auto* page = new WebPlayer(std::make_unique<SlideWalk>(stage_, builtInLessons()[lesson]),
-                               directory_.filePath(coursePageName(lesson)),
-                               {.index = courseIndexName(), .next = coursePageName(lesson + 1)});
+    auto* page = new WebPlayer(std::make_unique<SlideWalk>(stage_, pages_[lesson].lesson),
+                               directory_.filePath(pageFile(lesson)),
+                               {.index = courseIndexName(), .next = pageFile(lesson + 1)});
     page->setParent(this);
 
     connect(page, &WebPlayer::progressed, this, [this, lesson, count](int percent) {
@@ -132,14 +143,14 @@ void CourseExport::renderNext() {
 }
 
 QByteArray CourseExport::indexPage() const {
-    return WebPage().assemble(WebPage::Kind::Index, [] {
+    return WebPage().assemble(WebPage::Kind::Index, [this] {
         const QString introduction = tr(
             "Each lesson shows simulated ZooKeeper servers in slow motion, one step at a time. Use the "
             "Continue button or the arrow keys. Point at or tap any part of a diagram for an explanation.");
         return QJsonObject{
             {QStringLiteral("title"), tr("How ZooKeeper works")},
             {QStringLiteral("words"), QJsonObject{{QStringLiteral("introduction"), introduction}}},
-            {QStringLiteral("groups"), courseGroups()}};
+            {QStringLiteral("groups"), groups()}};
     });
 }
 

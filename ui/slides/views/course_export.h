@@ -1,12 +1,15 @@
-// Exports the built-in lessons as a course: a directory with index.html and one HTML page for each lesson.
+// Exports a course: a directory with index.html and one HTML page for each lesson.
 #pragma once
 
 #include "base/result.h"
 #include "ensemble/ensemble.h"
+#include "lesson/lesson.h"
 #include "ui/slides/views/export_job.h"
 
 #include <QDir>
+#include <QJsonArray>
 
+#include <cstddef>
 #include <vector>
 
 class QWidget;
@@ -19,8 +22,13 @@ class CourseExport : public ExportJob {
     Q_OBJECT
 
   public:
-    // The stage must outlive the job.
-    CourseExport(zk::ensemble::Stage& stage, const QString& directory);
+    struct Page {
+        QString name; // The file's name without ".html". It has no number, so links remain valid.
+        zk::lesson::Lesson lesson;
+    };
+
+    // The course has the built-in lessons, followed by `own`. The stage must outlive the job.
+    CourseExport(zk::ensemble::Stage& stage, const QString& directory, const std::vector<Page>& own = {});
     void render() override;
 
     // Returns the path of the course's first page.
@@ -28,11 +36,14 @@ class CourseExport : public ExportJob {
 
   private:
     zk::Result<void> checkDestination() const;
+    QString pageFile(std::size_t index) const;
+    QJsonArray groups() const;
     void renderNext();
     QByteArray indexPage() const;
 
     zk::ensemble::Stage& stage_;
     const QDir directory_;
+    std::vector<Page> pages_;
     std::vector<ExportedFile> files_;
 };
 
