@@ -224,7 +224,7 @@ void EnsembleMonitor::closeSessions() {
 void EnsembleMonitor::openMemberSessions() {
     // The roster compares the probes' zxids with the next poll. Opening a session would change that zxid.
     const bool areMembersKnown = discovered_ && (plan_.probes.empty() || polledSinceDiscovery_);
-    if (!session_ || options_.statusOnly || !areMembersKnown) return;
+    if (!session_ || !areMembersKnown) return;
 
     // The main session must have worked first, so that wrong credentials are not tried on every member.
     if (hasCredentials(options_.connection) && (session_->isOpening() || session_->problem())) return;
@@ -235,6 +235,11 @@ void EnsembleMonitor::openMemberSessions() {
     events.timed = [this](const health::Timing& timing) { takeTiming(timing); };
     for (auto& [name, target] : targets_) {
         if (!target.state || !health::isServing(*target.state) || memberSessions_.contains(name)) continue;
+
+        // If only the status is wanted, a session serves only to reveal the member's ID.
+        const auto& members = plan_.membership.members;
+        const auto member = std::ranges::find(members, target.address, &health::MemberInfo::address);
+        if (options_.statusOnly && (member == members.end() || member->id)) continue;
 
         memberSessions_.try_emplace(name, *access_, closing_, kLongSessionTimeout, events, target.address);
         target.zxidBeforeSession = target.zxid;
