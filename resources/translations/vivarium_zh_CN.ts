@@ -14608,10 +14608,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>失败</translation>
     </message>
     <message>
-        <source>Vote: %1</source>
-        <translation>投给 %1</translation>
-    </message>
-    <message>
         <source>Stored</source>
         <translation>存好了</translation>
     </message>
@@ -14628,8 +14624,12 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>心跳</translation>
     </message>
     <message>
-        <source>Delete %1</source>
-        <translation>删除 %1</translation>
+        <source>The request has succeeded.</source>
+        <translation>请求已成功。</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
     </message>
 </context>
 <context>
@@ -14780,44 +14780,12 @@ If you copied this text from a masked value, click “Reveal secrets” there an
 <context>
     <name>OverviewPainter</name>
     <message>
-        <source>The link between servers %1 and %2 is cut.</source>
-        <translation>服务器 %1 与服务器 %2 之间的连接已切断。</translation>
-    </message>
-    <message>
-        <source>Server %1 is %2.</source>
-        <translation>服务器 %1 处于 %2 状态。</translation>
-    </message>
-    <message>
         <source>Server</source>
         <translation>服务器</translation>
     </message>
     <message>
         <source>Server %1 is running.</source>
         <translation>服务器 %1 正在运行。</translation>
-    </message>
-    <message>
-        <source>no data</source>
-        <translation>没有数据</translation>
-    </message>
-    <message>
-        <source>zxid %1</source>
-        <translation>zxid %1</translation>
-    </message>
-    <message>
-        <source>epoch %1</source>
-        <translation>纪元 %1</translation>
-    </message>
-    <message>
-        <source>Server %1: %2.</source>
-        <translation>服务器 %1：%2。</translation>
-    </message>
-    <message>
-        <source>Server %1 has committed %2.</source>
-        <translation>服务器 %1 已提交 %2。</translation>
-    </message>
-    <message>
-        <source>Server %1 has stored %2, but has not committed it.</source>
-        <translation>服务器 %1 已存下 %2，但尚未提交。</translation>
     </message>
     <message>
         <source>frozen</source>
@@ -15175,22 +15143,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>在数据最新的候选者中，服务器 %1 的 ID (myid) 最大。</translation>
     </message>
     <message>
-        <source>Server %1 has a larger epoch than server %2: %3 &gt; %4. The epoch counts first.</source>
-        <translation>服务器 %1 的纪元比服务器 %2 大：%3 &gt; %4。最先比较的是纪元。</translation>
-    </message>
-    <message>
-        <source>Server %1 has a larger zxid than server %2: %3 &gt; %4. The zxid counts before the ID.</source>
-        <translation>服务器 %1 的 zxid 比服务器 %2 大：%3 &gt; %4。zxid 先于 ID 比较。</translation>
-    </message>
-    <message>
-        <source>Servers %1 and %2 have the same zxid, so the larger ID wins: %3 &gt; %4.</source>
-        <translation>服务器 %1 和 %2 的 zxid 相同，因此 ID 较大者胜出：%3 &gt; %4。</translation>
-    </message>
-    <message>
-        <source>Servers %1 and %2 have the same epoch and zxid, so the larger ID wins: %3 &gt; %4.</source>
-        <translation>服务器 %1 和 %2 的纪元与 zxid 都相同，因此 ID 较大者胜出：%3 &gt; %4。</translation>
-    </message>
-    <message>
         <source>Server %1 is paused.</source>
         <translation>服务器 %1 已暂停。</translation>
     </message>
@@ -15293,6 +15245,18 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Tie: %1 votes each</source>
         <translation>平票：各 %1 票</translation>
+    </message>
+    <message>
+        <source>Its epoch is larger than server %1&apos;s: %2 &gt; %3.</source>
+        <translation>它的纪元大于服务器 %1 的纪元：%2 &gt; %3。</translation>
+    </message>
+    <message>
+        <source>Its zxid is larger than server %1&apos;s: %2 &gt; %3.</source>
+        <translation>它的 zxid 大于服务器 %1 的 zxid：%2 &gt; %3。</translation>
+    </message>
+    <message>
+        <source>Its ID is larger than server %1&apos;s: %2 &gt; %3.</source>
+        <translation>它的 ID 大于服务器 %1 的 ID：%2 &gt; %3。</translation>
     </message>
 </context>
 <context>
@@ -15677,24 +15641,12 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>网络链路已恢复</translation>
     </message>
     <message>
-        <source>Running voters: %1 of %2. The quorum is %3.</source>
-        <translation>%2 个投票成员中有 %1 个在运行，法定人数为 %3。</translation>
-    </message>
-    <message>
         <source>Messages can pass between all servers again.</source>
         <translation>所有服务器之间又可以传递消息了。</translation>
     </message>
     <message>
         <source>Messages on the marked links do not arrive.</source>
         <translation>带标记的链路上的消息无法送达。</translation>
-    </message>
-    <message>
-        <source>No side has a quorum, so no side can commit writes.</source>
-        <translation>任何一侧都达不到法定人数，因此都无法提交写入。</translation>
-    </message>
-    <message>
-        <source>Server %1 is still LEADING. This is safe: no quorum follows it, so it cannot commit.</source>
-        <translation>服务器 %1 仍是 LEADING。这是安全的：它的跟随者达不到法定人数，所以无法提交。</translation>
     </message>
     <message>
         <source>Server %1 was the leader.</source>
@@ -15709,16 +15661,8 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>服务器 %1 不再担任 Leader</translation>
     </message>
     <message>
-        <source>A leader resigns when it loses its quorum, because it can no longer commit.</source>
-        <translation>Leader 失去法定人数的支持后就无法再提交，因此主动卸任。</translation>
-    </message>
-    <message>
         <source>It becomes LOOKING, and joins the next election.</source>
         <translation>它进入 LOOKING 状态，参加下一次选举。</translation>
-    </message>
-    <message>
-        <source>A LOOKING server serves neither reads nor writes.</source>
-        <translation>处于 LOOKING 状态的服务器既不处理读取，也不处理写入。</translation>
     </message>
     <message>
         <source>Server %1 starts and looks for a leader</source>
@@ -15745,48 +15689,12 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>服务器 %1 各自投票给自己</translation>
     </message>
     <message>
-        <source>Server %1 is not a member yet, so its vote does not count.</source>
-        <translation>服务器 %1 还不是成员，它的选票不计入。</translation>
-    </message>
-    <message>
-        <source>Each election advances the logical clock. This is round %1; older votes do not count.</source>
-        <translation>每次选举都会让逻辑时钟递增。现在是第 %1 轮，更早轮次的选票不计入。</translation>
-    </message>
-    <message>
-        <source>A vote has the candidate&apos;s epoch, zxid and ID, which are compared in this order.</source>
-        <translation>选票包含候选者的纪元、zxid 和 ID，并按这个顺序比较。</translation>
-    </message>
-    <message>
         <source>Servers %1 change their votes</source>
         <translation>服务器 %1 更改各自的选票</translation>
     </message>
     <message>
-        <source>Server %1 changes its vote to server %2</source>
-        <translation>服务器 %1 改投服务器 %2</translation>
-    </message>
-    <message>
-        <source>Servers %1 change their votes to server %2</source>
-        <translation>服务器 %1 改投服务器 %2</translation>
-    </message>
-    <message>
         <source>The winner needs %1 of %2 votes.</source>
         <translation>共 %2 票，当选需要 %1 票。</translation>
-    </message>
-    <message>
-        <source>Server %1 is a better candidate, but the quorum agreed before it was considered.</source>
-        <translation>服务器 %1 是更优的候选者，但在它被考虑之前，法定人数已经达成一致。</translation>
-    </message>
-    <message>
-        <source>A quorum already follows it, so there is no new election.</source>
-        <translation>它的跟随者已达到法定人数，因此不会重新选举。</translation>
-    </message>
-    <message>
-        <source>Server %1 learns that server %2 is the leader</source>
-        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
-    </message>
-    <message>
-        <source>Servers %1 learn that server %2 is the leader</source>
-        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
     </message>
     <message>
         <source>Server %1 becomes the leader</source>
@@ -15799,10 +15707,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>A quorum elects server %1</source>
         <translation>服务器 %1 得票达到法定人数，当选</translation>
-    </message>
-    <message>
-        <source>A side without a quorum cannot elect a leader. This prevents a split brain.</source>
-        <translation>达不到法定人数的一侧选不出 Leader，这就避免了脑裂。</translation>
     </message>
     <message>
         <source>An election ends only when a quorum agrees.</source>
@@ -15825,26 +15729,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>现在共有 %2 个投票成员，法定人数为 %1。</translation>
     </message>
     <message>
-        <source>SNAP: the leader sends a snapshot of the whole tree.</source>
-        <translation>SNAP：Leader 发送整棵树的快照。</translation>
-    </message>
-    <message>
-        <source>TRUNC: the log is cut after %1, and continues with the leader&apos;s entries.</source>
-        <translation>TRUNC：日志在 %1 之后被截断，再接上 Leader 的条目。</translation>
-    </message>
-    <message>
-        <source>DIFF: no committed transaction is missing.</source>
-        <translation>DIFF：没有缺少任何已提交的事务。</translation>
-    </message>
-    <message>
-        <source>DIFF: the leader sends the transactions after %1, up to %2.</source>
-        <translation>DIFF：Leader 发送 %1 之后直到 %2 的事务。</translation>
-    </message>
-    <message>
-        <source>Each log is made equal to the leader&apos;s.</source>
-        <translation>每台服务器的日志都会与 Leader 的保持一致。</translation>
-    </message>
-    <message>
         <source>Server %1 connects to the leader</source>
         <translation>服务器 %1 连接 Leader</translation>
     </message>
@@ -15853,24 +15737,12 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>服务器 %1 连接 Leader</translation>
     </message>
     <message>
-        <source>The first message reports the last epoch that the sender accepted.</source>
-        <translation>第一条消息报告发送方最近接受的纪元。</translation>
-    </message>
-    <message>
         <source>Server %1 reports its epoch, %2</source>
         <translation>服务器 %1 告知当前纪元为 %2</translation>
     </message>
     <message>
-        <source>No new epoch begins. A joining server uses this one once it is synchronised.</source>
-        <translation>不会开始新的纪元。加入的服务器完成同步后，也使用这个纪元。</translation>
-    </message>
-    <message>
         <source>Server %1 proposes epoch %2</source>
         <translation>服务器 %1 提议纪元 %2</translation>
-    </message>
-    <message>
-        <source>Every new leader starts a new epoch. Followers use it once they are synchronised.</source>
-        <translation>每位新 Leader 都会开始一个新纪元。Follower 完成同步后才使用它。</translation>
     </message>
     <message>
         <source>Server %1 promises to ignore older leaders</source>
@@ -15881,36 +15753,12 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>服务器 %1 承诺不再理会更早的 Leader</translation>
     </message>
     <message>
-        <source>With a quorum of promises, the leader&apos;s epoch is valid. Followers change theirs later.</source>
-        <translation>承诺达到法定人数后，Leader 的纪元即生效。Follower 稍后才更新自己的纪元。</translation>
-    </message>
-    <message>
         <source>The leader synchronises server %1</source>
         <translation>Leader 同步服务器 %1 的数据</translation>
     </message>
     <message>
         <source>The leader synchronises servers %1</source>
         <translation>Leader 同步服务器 %1 的数据</translation>
-    </message>
-    <message>
-        <source>Server %1 confirms that it is synchronised</source>
-        <translation>服务器 %1 确认已完成同步</translation>
-    </message>
-    <message>
-        <source>Servers %1 confirm that they are synchronised</source>
-        <translation>服务器 %1 确认已完成同步</translation>
-    </message>
-    <message>
-        <source>A leader commits new writes only while a quorum is synchronised.</source>
-        <translation>只有完成同步的服务器达到法定人数，Leader 才会提交新的写入。</translation>
-    </message>
-    <message>
-        <source>Server %1 is synchronised and serves clients</source>
-        <translation>服务器 %1 完成同步，开始为客户端提供服务</translation>
-    </message>
-    <message>
-        <source>Servers %1 are synchronised and serve clients</source>
-        <translation>服务器 %1 完成同步，开始为客户端提供服务</translation>
     </message>
     <message>
         <source>Server %1 leads epoch %2.</source>
@@ -15925,16 +15773,8 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>服务器 %1 等待 Leader，用时 %2</translation>
     </message>
     <message>
-        <source>Silence counts as a failure only after a timeout. The replay shortens this wait.</source>
-        <translation>没有响应要等到超时才算故障。回放缩短了这段等待。</translation>
-    </message>
-    <message>
         <source>Before deciding, a server waits %1 for a better vote</source>
         <translation>服务器在确认结果之前等待更优的选票，用时 %1</translation>
-    </message>
-    <message>
-        <source>A quorum agrees, but a better candidate could still appear.</source>
-        <translation>一致的选票已达到法定人数，但仍可能出现更优的候选者。</translation>
     </message>
     <message>
         <source>Server %1 is still LOOKING</source>
@@ -16109,18 +15949,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>该服务器没有运行。</translation>
     </message>
     <message>
-        <source>The server is paused, so it does not respond.</source>
-        <translation>该服务器已暂停，因此没有响应。</translation>
-    </message>
-    <message>
-        <source>Opening a session is itself a write, and this server has no leader with a quorum.</source>
-        <translation>建立会话本身也是一次写入，需要 Leader 和法定人数，而这台服务器联系不上它们。</translation>
-    </message>
-    <message>
-        <source>The server refused the client, or did not respond in time.</source>
-        <translation>服务器拒绝了客户端，或者没有及时响应。</translation>
-    </message>
-    <message>
         <source>No server has reported the write</source>
         <translation>没有服务器报告这次写入</translation>
     </message>
@@ -16131,10 +15959,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>The write does not reach the leader</source>
         <translation>写入没有到达 Leader</translation>
-    </message>
-    <message>
-        <source>A follower cannot commit by itself, so the client keeps waiting.</source>
-        <translation>Follower 不能自行提交，因此客户端继续等待。</translation>
     </message>
     <message>
         <source>The leader has not reported a commit</source>
@@ -16149,10 +15973,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>Leader 只得到 %2 个投票成员中 %1 个的确认</translation>
     </message>
     <message>
-        <source>The leader needs %1, so it cannot commit or respond to the client.</source>
-        <translation>Leader 需要 %1 个确认，因此既不能提交，也不能响应客户端。</translation>
-    </message>
-    <message>
         <source>The client cannot open a session at server %1</source>
         <translation>客户端无法在服务器 %1 上建立会话</translation>
     </message>
@@ -16161,56 +15981,16 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>客户端向服务器 %1 发送写入请求</translation>
     </message>
     <message>
-        <source>It asks to create a znode, and waits for the response.</source>
-        <translation>它请求创建一个节点，并等待响应。</translation>
-    </message>
-    <message>
-        <source>Server %1 forwards the write to its leader, server %2</source>
-        <translation>服务器 %1 把写入转发给它的 Leader：服务器 %2</translation>
-    </message>
-    <message>
-        <source>Only the leader decides the order of writes.</source>
-        <translation>写入的顺序只由 Leader 决定。</translation>
-    </message>
-    <message>
         <source>Server %1 proposes the write as zxid %2</source>
         <translation>服务器 %1 提议这次写入，zxid 为 %2</translation>
-    </message>
-    <message>
-        <source>Each voter that receives the proposal logs it, and then acknowledges it.</source>
-        <translation>收到提议的投票成员先把它写入日志，再发出确认。</translation>
-    </message>
-    <message>
-        <source>The leader has %1 of %2 acknowledgements</source>
-        <translation>Leader 得到 %2 个投票成员中 %1 个的确认</translation>
-    </message>
-    <message>
-        <source>That is a quorum. The write was rejected, so the servers log only its error.</source>
-        <translation>这已达到法定人数。这次写入已被拒绝，因此服务器只把错误记入日志。</translation>
-    </message>
-    <message>
-        <source>That is a quorum, so every future leader will have this write.</source>
-        <translation>这已达到法定人数，因此以后的每一任 Leader 都会有这次写入。</translation>
-    </message>
-    <message>
-        <source>The other acknowledgements were not recorded.</source>
-        <translation>其余的确认没有被记录。</translation>
     </message>
     <message>
         <source>Server %1 commits %2</source>
         <translation>服务器 %1 提交 %2</translation>
     </message>
     <message>
-        <source>A server applies a write to its tree only after the commit.</source>
-        <translation>只有在提交之后，服务器才把写入应用到节点树。</translation>
-    </message>
-    <message>
         <source>The client gets no response</source>
         <translation>客户端得不到响应</translation>
-    </message>
-    <message>
-        <source>It later loses its connection, and cannot know whether the write will survive.</source>
-        <translation>它随后会断开连接，并且无法知道这次写入是否会保留。</translation>
     </message>
     <message>
         <source>Server %1 responds to the client</source>
@@ -16221,80 +16001,24 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>写入成功。</translation>
     </message>
     <message>
-        <source>The response is an error, so no znode was created.</source>
-        <translation>响应是一个错误，因此没有创建节点。</translation>
-    </message>
-    <message>
-        <source>The leader has %1 of %2 acknowledgements, including its own</source>
-        <translation>Leader 得到 %2 个投票成员中 %1 个的确认（含它自己）</translation>
-    </message>
-    <message>
         <source>Election without a quorum after links were cut</source>
         <translation>链路切断后达不到法定人数的选举</translation>
-    </message>
-    <message>
-        <source>Their reasons differ. The epoch counts first, then the zxid, and then the ID.</source>
-        <translation>它们改投的原因各不相同。先比较纪元，再比较 zxid，最后比较 ID。</translation>
-    </message>
-    <message>
-        <source>Servers %1 have %2 votes each, but a leader needs %3. No vote can cross the partition.</source>
-        <translation>服务器 %1 各得 %2 票，但当选需要 %3 票。选票无法越过分区。</translation>
     </message>
     <message>
         <source>Servers %1 wait %2 for their leader</source>
         <translation>服务器 %1 等待 Leader，用时 %2</translation>
     </message>
     <message>
-        <source>Server %1 sets its logical clock to the round of that leader, %2.</source>
-        <translation>服务器 %1 把逻辑时钟设为该 Leader 的轮次 %2。</translation>
-    </message>
-    <message>
         <source>A quorum elects server %1, which has not decided yet</source>
         <translation>服务器 %1 得票达到法定人数，但它自己尚未确认</translation>
-    </message>
-    <message>
-        <source>The new leader had logged %1, so that write survives although its client got no response.</source>
-        <translation>新 Leader 的日志中有 %1，所以即使客户端没有收到响应，这次写入仍被保留。</translation>
-    </message>
-    <message>
-        <source>A quorum waits up to %1 for a better vote.</source>
-        <translation>票数过半后，最多再等 %1，看是否有更优的选票。</translation>
-    </message>
-    <message>
-        <source>Only the side with servers %1 has a quorum, so only that side can commit writes.</source>
-        <translation>只有服务器 %1 所在的一侧达到法定人数，因此只有这一侧能提交写入。</translation>
     </message>
     <message>
         <source>The network splits into %1 sides</source>
         <translation>网络分裂成 %1 个部分</translation>
     </message>
     <message>
-        <source>Server %1 is not a member. Before it is added or after it is removed, it can follow but not vote.</source>
-        <translation>服务器 %1 不是集群成员。在加入之前或移除之后，它可以跟随 Leader，但不能投票。</translation>
-    </message>
-    <message>
-        <source>%1 had been committed, but the new leader does not have it. %2 removed it, so that write is lost.</source>
-        <translation>%1 已经提交，但新的 Leader 没有它。%2 将其删除，因此这次写入丢失了。</translation>
-    </message>
-    <message>
-        <source>The new leader does not have %1, so %2 removed it.</source>
-        <translation>新的 Leader 没有 %1，因此 %2 将其删除。</translation>
-    </message>
-    <message>
-        <source>Server %1 has discarded what the new leader lacks</source>
-        <translation>服务器 %1 丢弃了新的 Leader 没有的写入</translation>
-    </message>
-    <message>
-        <source>Servers %1 have discarded what the new leader lacks</source>
-        <translation>服务器 %1 丢弃了新的 Leader 没有的写入</translation>
-    </message>
-    <message>
         <source>The leader hands over to server %1</source>
         <translation>Leader 交接给服务器 %1</translation>
-    </message>
-    <message>
-        <source>A reconfiguration has named the next leader, so no server votes.</source>
-        <translation>重新配置已指定下一任 Leader，因此没有服务器投票。</translation>
     </message>
     <message>
         <source>Handover</source>
@@ -16303,6 +16027,266 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Handover to server %1</source>
         <translation>交接给服务器 %1</translation>
+    </message>
+    <message>
+        <source>Server %1 reported nothing.</source>
+        <translation>服务器 %1 没有任何报告。</translation>
+    </message>
+    <message>
+        <source>Servers %1 reported nothing.</source>
+        <translation>服务器 %1 没有任何报告。</translation>
+    </message>
+    <message>
+        <source>Running: %1 of %2. Quorum: %3.</source>
+        <translation>运行中：%1/%2。法定人数：%3。</translation>
+    </message>
+    <message>
+        <source>No side has a quorum, so writes stop.</source>
+        <translation>任何一侧都达不到法定人数，写入因此停止。</translation>
+    </message>
+    <message>
+        <source>Only servers %1 have a quorum.</source>
+        <translation>只有服务器 %1 达到法定人数。</translation>
+    </message>
+    <message>
+        <source>Server %1 is still LEADING, but cannot commit.</source>
+        <translation>服务器 %1 仍是 LEADING，但无法提交。</translation>
+    </message>
+    <message>
+        <source>Server %1 follows, but is not a member.</source>
+        <translation>服务器 %1 在跟随，但不是成员。</translation>
+    </message>
+    <message>
+        <source>A leader resigns when it loses its quorum.</source>
+        <translation>Leader 失去法定人数后会退位。</translation>
+    </message>
+    <message>
+        <source>LOOKING servers serve no clients.</source>
+        <translation>LOOKING 状态的服务器不为客户端服务。</translation>
+    </message>
+    <message>
+        <source>Server %1 is not a member yet.</source>
+        <translation>服务器 %1 还不是成员。</translation>
+    </message>
+    <message>
+        <source>The logical clock advances to round %1.</source>
+        <translation>逻辑时钟前进到第 %1 轮。</translation>
+    </message>
+    <message>
+        <source>Votes compare epoch, zxid and then ID.</source>
+        <translation>选票依次比较纪元、zxid 和 ID。</translation>
+    </message>
+    <message>
+        <source>Reason: %1.</source>
+        <translation>理由：%1。</translation>
+    </message>
+    <message>
+        <source>Their reasons differ.</source>
+        <translation>它们的理由各不相同。</translation>
+    </message>
+    <message>
+        <source>Server %1 now votes for server %2</source>
+        <translation>服务器 %1 改投服务器 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 now vote for server %2</source>
+        <translation>服务器 %1 改投服务器 %2</translation>
+    </message>
+    <message>
+        <source>A better vote may still arrive.</source>
+        <translation>仍可能收到更好的选票。</translation>
+    </message>
+    <message>
+        <source>Server %1 is better, but was considered too late.</source>
+        <translation>服务器 %1 更合适，但它的选票来得太晚。</translation>
+    </message>
+    <message>
+        <source>A reconfiguration needs no votes.</source>
+        <translation>重新配置不需要投票。</translation>
+    </message>
+    <message>
+        <source>Server %1 finds the leader, server %2</source>
+        <translation>服务器 %1 找到 Leader：服务器 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 find the leader, server %2</source>
+        <translation>服务器 %1 找到 Leader：服务器 %2</translation>
+    </message>
+    <message>
+        <source>The logical clock becomes %1.</source>
+        <translation>逻辑时钟变为 %1。</translation>
+    </message>
+    <message>
+        <source>No new election is needed.</source>
+        <translation>不需要重新选举。</translation>
+    </message>
+    <message>
+        <source>Server %1 cannot reach the leader</source>
+        <translation>服务器 %1 无法连接 Leader</translation>
+    </message>
+    <message>
+        <source>Servers %1 cannot reach the leader</source>
+        <translation>服务器 %1 无法连接 Leader</translation>
+    </message>
+    <message>
+        <source>Both sides have %1 votes, but need %2.</source>
+        <translation>两侧各有 %1 票，但需要 %2 票。</translation>
+    </message>
+    <message>
+        <source>Without a quorum, no leader is elected.</source>
+        <translation>达不到法定人数就选不出 Leader。</translation>
+    </message>
+    <message>
+        <source>Server %1 has discarded %2</source>
+        <translation>服务器 %1 丢弃了 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 have discarded %2</source>
+        <translation>服务器 %1 丢弃了 %2</translation>
+    </message>
+    <message>
+        <source>It had been committed, and is now lost.</source>
+        <translation>它曾经提交，现在已丢失。</translation>
+    </message>
+    <message>
+        <source>%1 removes what the new leader lacks.</source>
+        <translation>%1 会删除新 Leader 没有的事务。</translation>
+    </message>
+    <message>
+        <source>The new leader had %1, so that write survives.</source>
+        <translation>新 Leader 有 %1，所以该写入得以保留。</translation>
+    </message>
+    <message>
+        <source>SNAP sends a snapshot of the whole tree.</source>
+        <translation>SNAP 发送整棵树的快照。</translation>
+    </message>
+    <message>
+        <source>TRUNC cuts the log after %1.</source>
+        <translation>TRUNC 截断 %1 之后的日志。</translation>
+    </message>
+    <message>
+        <source>DIFF sends any transactions that are missing.</source>
+        <translation>DIFF 发送缺少的事务（如果有）。</translation>
+    </message>
+    <message>
+        <source>DIFF extends, TRUNC cuts, SNAP replaces a log.</source>
+        <translation>DIFF 补齐日志，TRUNC 截断日志，SNAP 替换日志。</translation>
+    </message>
+    <message>
+        <source>FOLLOWERINFO or OBSERVERINFO reports the sender&apos;s epoch.</source>
+        <translation>FOLLOWERINFO 或 OBSERVERINFO 报告发送方的纪元。</translation>
+    </message>
+    <message>
+        <source>LEADERINFO announces it. No new epoch begins.</source>
+        <translation>LEADERINFO 通告该纪元，不会开始新纪元。</translation>
+    </message>
+    <message>
+        <source>LEADERINFO announces it. Each new leader starts an epoch.</source>
+        <translation>LEADERINFO 通告该纪元。每个新 Leader 都会开始一个纪元。</translation>
+    </message>
+    <message>
+        <source>ACKEPOCH carries this promise.</source>
+        <translation>ACKEPOCH 传达这一承诺。</translation>
+    </message>
+    <message>
+        <source>Server %1 is synchronised</source>
+        <translation>服务器 %1 已同步</translation>
+    </message>
+    <message>
+        <source>Servers %1 are synchronised</source>
+        <translation>服务器 %1 已同步</translation>
+    </message>
+    <message>
+        <source>NEWLEADER ends the synchronisation, and ACK confirms it.</source>
+        <translation>NEWLEADER 结束同步，ACK 予以确认。</translation>
+    </message>
+    <message>
+        <source>Server %1 serves clients</source>
+        <translation>服务器 %1 开始为客户端服务</translation>
+    </message>
+    <message>
+        <source>Servers %1 serve clients</source>
+        <translation>服务器 %1 开始为客户端服务</translation>
+    </message>
+    <message>
+        <source>Then the timeout expires.</source>
+        <translation>随后超时。</translation>
+    </message>
+    <message>
+        <source>A quorum already agrees.</source>
+        <translation>法定人数已达成一致。</translation>
+    </message>
+    <message>
+        <source>UPTODATE allows a follower to serve.</source>
+        <translation>UPTODATE 允许 Follower 开始服务。</translation>
+    </message>
+    <message>
+        <source>The server is paused.</source>
+        <translation>该服务器已暂停。</translation>
+    </message>
+    <message>
+        <source>Opening a session needs a quorum.</source>
+        <translation>打开会话也需要法定人数。</translation>
+    </message>
+    <message>
+        <source>The server refused, or timed out.</source>
+        <translation>服务器拒绝了连接，或已超时。</translation>
+    </message>
+    <message>
+        <source>They log only its error.</source>
+        <translation>它们只记录该写入的错误。</translation>
+    </message>
+    <message>
+        <source>That is a quorum.</source>
+        <translation>已达到法定人数。</translation>
+    </message>
+    <message>
+        <source>A follower cannot commit by itself.</source>
+        <translation>Follower 不能自行提交。</translation>
+    </message>
+    <message>
+        <source>The leader needs %1 to commit.</source>
+        <translation>Leader 需要 %1 个确认才能提交。</translation>
+    </message>
+    <message>
+        <source>It waits for the response.</source>
+        <translation>它等待响应。</translation>
+    </message>
+    <message>
+        <source>Server %1 forwards the write to server %2</source>
+        <translation>服务器 %1 把写入转发给服务器 %2</translation>
+    </message>
+    <message>
+        <source>A REQUEST lets the leader order it.</source>
+        <translation>REQUEST 请 Leader 为它排序。</translation>
+    </message>
+    <message>
+        <source>Each follower stores this PROPOSAL, and replies.</source>
+        <translation>每个 Follower 存储这个提议（PROPOSAL）并回复。</translation>
+    </message>
+    <message>
+        <source>The leader has %1 of %2 acknowledgements (ACK), counting itself</source>
+        <translation>Leader 收到 %1/%2 个确认（ACK），包括它自己的</translation>
+    </message>
+    <message>
+        <source>The leader has %1 of %2 acknowledgements (ACK)</source>
+        <translation>Leader 收到 %1/%2 个确认（ACK）</translation>
+    </message>
+    <message>
+        <source>Others were not recorded.</source>
+        <translation>其他确认未被记录。</translation>
+    </message>
+    <message>
+        <source>COMMIT makes the write final, so servers apply it.</source>
+        <translation>COMMIT 使写入生效，服务器随即应用它。</translation>
+    </message>
+    <message>
+        <source>It cannot know whether the write will survive.</source>
+        <translation>它无法知道该写入是否会保留。</translation>
+    </message>
+    <message>
+        <source>The response is an error.</source>
+        <translation>响应是一个错误。</translation>
     </message>
 </context>
 <context>
@@ -16663,6 +16647,41 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Server %1 reported nothing, so its state is unknown.</source>
         <translation>服务器 %1 没有报告任何事件，因此它的状态未知。</translation>
+    </message>
+</context>
+<context>
+    <name>ServerValueText</name>
+    <message>
+        <source>no data</source>
+        <translation>没有数据</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <source>zxid %1</source>
+        <translation>zxid %1</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>Server %1: %2.</source>
+        <translation>服务器 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Server %1 has committed %2.</source>
+        <translation>服务器 %1 已提交 %2。</translation>
+    </message>
+    <message>
+        <source>Server %1 has stored %2, but has not committed it.</source>
+        <translation>服务器 %1 已存下 %2，但尚未提交。</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除 %1</translation>
     </message>
 </context>
 <context>
@@ -20698,6 +20717,14 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Exporting the course…</source>
         <translation>正在导出课程…</translation>
+    </message>
+    <message>
+        <source>More lessons</source>
+        <translation>更多课程</translation>
+    </message>
+    <message>
+        <source>The course would have two pages named %1. Rename your lesson&apos;s file.</source>
+        <translation>课程中会有两个名为 %1 的页面。请重命名你的课程文件。</translation>
     </message>
 </context>
 <context>
@@ -32384,6 +32411,18 @@ An address appears if Operate has recorded the session.</source>
         <source>Chart</source>
         <translation>图表</translation>
     </message>
+    <message>
+        <source>Correct.</source>
+        <translation>回答正确。</translation>
+    </message>
+    <message>
+        <source>That is not correct. Try again.</source>
+        <translation>回答不正确，请再试一次。</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>答案</translation>
+    </message>
 </context>
 <context>
     <name>viv::Welcome</name>
@@ -32502,6 +32541,13 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Project %1, ports %2</source>
         <translation>项目 %1，端口 %2</translation>
+    </message>
+</context>
+<context>
+    <name>viv::WriteClient</name>
+    <message>
+        <source>Cannot write to %1 because its value is not a number. Delete or move that znode, or use “Create a znode”.</source>
+        <translation>无法写入 %1，因为它的值不是数字。请删除或移动该节点，或使用“创建节点”。</translation>
     </message>
 </context>
 <context>

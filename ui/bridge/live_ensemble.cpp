@@ -177,6 +177,11 @@ void LiveEnsemble::returnTo(zk::Instant moment, std::function<void()> done) {
     if (isSimulated()) ensemble_->timeline()->returnTo(moment, afterTelling(std::move(done)));
 }
 
+void LiveEnsemble::readWrites(std::function<void(std::vector<zk::ensemble::LoggedWrite>)> done) {
+    if (auto* const simulation = dynamic_cast<zk::ensemble::Scriptable*>(ensemble_.get()))
+        simulation->readWrites(guarded(this, std::move(done)));
+}
+
 std::function<void()> LiveEnsemble::afterTelling(std::function<void()> done) {
     return guarded(this, [this, done = std::move(done)] {
         drain();

@@ -11,6 +11,7 @@
 #include "ensemble/ensemble.h"
 #include "ensemble/mailbox.h"
 #include "ensemble/recent_elections.h"
+#include "ensemble/scriptable.h"
 
 #include <atomic>
 #include <functional>
@@ -55,6 +56,8 @@ class LiveEnsemble : public QObject {
     bool isSimulated() const { return ensemble_ && ensemble_->timeline() != nullptr; }
     void runTo(zk::Instant moment, std::function<void()> done);
     void returnTo(zk::Instant moment, std::function<void()> done);
+    // Calls `done` with the writes that a simulation's servers have logged. It does nothing for a lab.
+    void readWrites(std::function<void(std::vector<zk::ensemble::LoggedWrite>)> done);
     // What a server tells of itself; nothing where it does not run.
     void status(zk::Sid sid, std::function<void(const std::optional<zk::admin::NodeStatus>&)> done);
     // What the servers that serve now tell of themselves.

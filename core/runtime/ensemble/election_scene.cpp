@@ -37,6 +37,13 @@ std::optional<Zxid> reportedZxid(const StateChanged& changed, bool isPolled) {
     return changed.zxid;
 }
 
+std::optional<std::size_t> leaderOfPolled(std::int64_t learnerEpoch,
+                                          const std::vector<std::int64_t>& leaders) {
+    const auto isPossible = [learnerEpoch](std::int64_t epoch) { return epoch >= learnerEpoch; };
+    if (std::ranges::count_if(leaders, isPossible) != 1) return {};
+    return std::size_t(std::ranges::find_if(leaders, isPossible) - leaders.begin());
+}
+
 bool isSample(const Event& event) {
     return event.wall.ms == 0 && event.is<trace::Committed>();
 }

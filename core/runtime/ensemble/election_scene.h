@@ -32,6 +32,12 @@ std::optional<Zxid> reportedZxid(const trace::StateChanged& changed, bool isPoll
 // Returns true if the event was made from a sample of a server's zxid. Such an event has no wall-clock time.
 bool isSample(const trace::Event& event);
 
+// Decides whom a polled learner follows, because a poll does not report that. `leaders` has the epochs of the
+// servers that are LEADING. A learner reports the epoch of its last write, so its leader's can be newer.
+// Returns the index of the only leader that it can have, or nothing if there are several or none.
+std::optional<std::size_t> leaderOfPolled(std::int64_t learnerEpoch,
+                                          const std::vector<std::int64_t>& leaders);
+
 // The protocol phase of a server, from its start until it serves clients.
 enum class Phase { Down, Election, Discovery, Synchronisation, Broadcast };
 

@@ -47,12 +47,15 @@ void addLogDetails(SceneLog& log, const trace::Logged& logged) {
         *entry = {logged.zxid, logged.operation, logged.path, logged.session, entry->committed};
 }
 
-// Erases the oldest values beyond SceneLog::kMostEntries. Returns true if there were any.
-template <class T>
-bool eraseOldestEntries(std::vector<T>& values) {
-    if (values.size() <= SceneLog::kMostEntries) return false;
-    values.erase(values.begin(), values.end() - static_cast<std::ptrdiff_t>(SceneLog::kMostEntries));
-    return true;
+// Removes all but the last `kept` entries from the list. They remain part of the log.
+void unlistOldestEntries(SceneLog& log, std::size_t kept) {
+    if (log.entries.size() <= kept) return;
+
+    const auto end = log.entries.end() - static_cast<std::ptrdiff_t>(kept);
+    for (auto entry = log.entries.begin(); entry != end; ++entry)
+        log.unlisted[entry->zxid.epoch()] = entry->zxid;
+    log.entries.erase(log.entries.begin(), end);
+    log.hasEarlier = true;
 }
 
 // Applies events to the log of one server. It lives only as long as one call to the scene.
@@ -64,6 +67,7 @@ class LogTracker {
     // Makes the log end at this zxid, which the server itself has reported.
     void endAt(Zxid zxid) {
         std::erase_if(log_.entries, [zxid](const LogEntry& entry) { return entry.zxid > zxid; });
+        std::erase_if(log_.unlisted, [zxid](const auto& each) { return each.first > zxid.epoch(); });
         if (log_.entries.empty()) {
             // Unless the zxid can be the first of all, earlier epochs may have had transactions.
             log_.hasEarlier = zxid.epoch() > 1;
@@ -225,7 +229,10 @@ class LogTracker {
         if (adjoins)
             std::ranges::copy_if(log_.entries, std::back_inserter(merged),
                                  [first](const LogEntry& entry) { return entry.zxid < first; });
-        if (merged.empty()) log_.hasEarlier = other.hasEarlier;
+        if (merged.empty()) {
+            log_.hasEarlier = other.hasEarlier;
+            log_.unlisted = other.unlisted;
+        }
 
         for (const LogEntry& entry : other.entries) {
             if (entry.zxid > last) break;
@@ -242,7 +249,7 @@ class LogTracker {
         Zxid next = previous.epoch() == last.epoch() ? previous.next() : Zxid(last.epoch(), 1);
         if (log_.entries.empty() ||
             last.value - next.value >= static_cast<std::int64_t>(SceneLog::kMostEntries)) {
-            log_.entries.clear();
+            unlistOldestEntries(log_, 0);
             log_.hasEarlier = log_.hasEarlier || last.counter() > 1;
             next = last;
         }
@@ -253,11 +260,14 @@ class LogTracker {
 
     // Call this after appending entries. `previous` was the last entry before them.
     void entriesAdded(Zxid previous) {
-        if (eraseOldestEntries(log_.entries)) log_.hasEarlier = true;
+        unlistOldestEntries(log_, SceneLog::kMostEntries);
         if (!isSynchronising()) return;
+
+        std::vector<Zxid>& added = log_.sync.value().added;
         for (const LogEntry& entry : log_.entries)
-            if (entry.zxid > previous) log_.sync.value().added.push_back(entry.zxid);
-        eraseOldestEntries(log_.sync.value().added);
+            if (entry.zxid > previous) added.push_back(entry.zxid);
+        if (added.size() > SceneLog::kMostEntries)
+            added.erase(added.begin(), added.end() - static_cast<std::ptrdiff_t>(SceneLog::kMostEntries));
     }
 
     const std::map<ServerKey, SceneServer>& servers_;

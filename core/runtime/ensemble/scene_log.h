@@ -5,6 +5,8 @@
 #include "trace/trace.h"
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -39,7 +41,9 @@ struct SceneLog {
 
     std::vector<LogEntry> entries; // The entries are in zxid order.
     bool hasEarlier = false;       // True if the log has older entries that are not listed.
-    std::optional<LogSync> sync;   // The latest synchronisation. Cleared by an election, a stop or a crash.
+    // For each epoch, the last of those older entries, if it was once listed.
+    std::map<std::int64_t, Zxid> unlisted{};
+    std::optional<LogSync> sync; // The latest synchronisation. Cleared by an election, a stop or a crash.
     bool operator==(const SceneLog&) const = default;
 };
 

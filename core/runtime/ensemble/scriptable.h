@@ -7,6 +7,7 @@
 #include "client/client.h"
 #include "ensemble/ensemble.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -16,12 +17,16 @@
 
 namespace zk::ensemble {
 
-// A transaction that creates, changes or deletes one znode.
+// The creation, change or deletion of one znode. A transaction can have several.
 struct LoggedWrite {
+    static constexpr std::size_t kMaxValueBytes = 64;
+
     Zxid zxid;
     std::string path;
-    std::optional<std::string> value; // This is empty for a deletion.
-    SessionId owner = 0;              // This is set if the transaction creates an ephemeral znode.
+    std::optional<std::string> value; // The start of the value. This is empty for a deletion.
+    // The session that requested the write. It is empty if the write was found by a read, and so is
+    // committed.
+    std::optional<SessionId> session{};
     bool operator==(const LoggedWrite&) const = default;
 };
 
@@ -48,8 +53,8 @@ class Scriptable {
                                                      std::function<void(const client::Status&)> onStatus) = 0;
     // Works like Timeline::znodes(). If `server` is set, it reads that server's tree.
     virtual void readTree(std::optional<Sid> server, std::function<void(Znodes)> done) = 0;
-    // Passes the writes that any server has logged, in zxid order, starting after this zxid.
-    virtual void readWrites(Zxid after, std::function<void(std::vector<LoggedWrite>)> done) = 0;
+    // Passes the writes that any server has logged, in zxid order.
+    virtual void readWrites(std::function<void(std::vector<LoggedWrite>)> done) = 0;
 };
 
 } // namespace zk::ensemble

@@ -26,6 +26,6 @@ ${rows}    };
 zk_module(lesson
   SOURCES actions.cpp attempt_file.cpp client_tracker.cpp clients.cpp conditions.cpp exercise.cpp fields.cpp
           own_ensemble.cpp phrase.cpp player.cpp reader.cpp
-          spelling.cpp values.cpp views.cpp znodes.cpp ${shipped}
+          spelling.cpp views.cpp znodes.cpp ${shipped}
   DEPENDS shell config ensemble health yaml
   EXTERNAL Boost::json)

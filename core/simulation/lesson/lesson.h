@@ -33,7 +33,7 @@ struct Question {
 // A view selects what the classroom shows during a step. The first three also show the servers.
 // Overview shows the clients and the servers together, with each server's values.
 enum class View { Votes, Logs, Timeline, Clients, Overview };
-inline constexpr std::size_t kMaxOverviewServers = 3;
+inline constexpr std::size_t kMaxOverviewServers = 5;
 
 // The optional parts of a slide, which a lesson can introduce one at a time. Versions belongs to
 // View::Clients, and the others belong to View::Overview. Heartbeats are those of the leader, and Sessions

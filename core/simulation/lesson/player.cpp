@@ -311,10 +311,6 @@ StepResult Player::play(const Step& step) {
     played.clientChanges = monitor_->track([](ClientTracker& tracker) { return tracker.takeChanges(); });
     played.isSetUp =
         isFirst && std::ranges::any_of(on_.ensemble->view().servers, &ensemble::ServerView::serving);
-    if (simulation_ != nullptr)
-        played.writes = waitFor<std::vector<ensemble::LoggedWrite>>(
-            [this](const auto& done) { simulation_->readWrites(lastWrite_, done); });
-    if (!played.writes.empty()) lastWrite_ = played.writes.back().zxid;
     return played;
 }
 

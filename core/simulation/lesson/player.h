@@ -26,8 +26,7 @@ struct StepResult {
     std::vector<TranscriptLine> transcript; // The clients' commands and output.
     // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
     std::vector<ZnodeChange> znodeChanges;
-    std::vector<ClientChange> clientChanges;   // These cover the same period. See clientsAt().
-    std::vector<ensemble::LoggedWrite> writes; // These were logged in that period, on a simulated ensemble.
+    std::vector<ClientChange> clientChanges; // These cover the same period. See clientsAt().
     bool isSetUp = false; // This is the first step, and it has brought the ensemble into service.
     struct Link {
         Instant at{};
@@ -78,7 +77,6 @@ class Player {
     std::map<std::string, std::shared_ptr<Client>> clients_;
     Znodes znodes_;                         // This is the latest sample.
     std::vector<ZnodeChange> znodeChanges_; // play() has not returned these changes yet.
-    Zxid lastWrite_;                        // play() has returned the writes up to this one.
     std::size_t goalsMet_ = 0;              // See StepResult::goalsMet.
     bool hasPlayed_ = false;                // At least one step has run.
     bool precise_ = false;                  // This is Step::precise of the latest step.

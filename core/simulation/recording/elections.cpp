@@ -471,6 +471,12 @@ void ElectionNarrator::updateOutlook(Instant at, const ElectionScene& scene) {
         if (const auto id = scene.idOf(sid); id && server.state == ServerState::Looking) looking_.insert(*id);
         expectsMore_ = expectsMore_ || isInTransition(scene, server) || server.silenceTimeout.from != kNever;
     }
+
+    const ensemble::Prediction outlook = scene.cuts.empty() ? ensemble::Prediction() : scene.predict();
+    const auto reachesLeader = [&](Sid sid) { return scene.joined(sid, outlook.leader); };
+    hasUnreachableLeader_ = outlook.kind == ensemble::Prediction::Kind::HasLeader &&
+                            std::ranges::none_of(looking_, reachesLeader);
+
     // Servers that are stopped together are often LOOKING for a moment, which is not worth a replay.
     if (current_ && decided_.empty() && scene.running().empty()) {
         current_.reset();
@@ -480,7 +486,8 @@ void ElectionNarrator::updateOutlook(Instant at, const ElectionScene& scene) {
 
 void ElectionNarrator::endIfIdle(Instant now) {
     if (!current_ || now - active_ < (expectsMore_ ? kHandshakeSilence : kElectionSilence)) return;
-    ReplayStep step{.kind = StepKind::NoLeader, .from = active_, .until = active_};
+    ReplayStep step{
+        .kind = StepKind::NoLeader, .from = active_, .until = active_, .established = hasUnreachableLeader_};
     for (const Sid sid : looking_)
         step.servers[sid] = {.was = ServerState::Looking};
     if (!looking_.empty()) append(step);

@@ -75,7 +75,8 @@ class ElectionNarrator {
     std::map<Sid, ReplayStep::Message> syncs_;  // The DIFF, TRUNC or SNAP that each learner last received.
     std::map<Sid, ReplayStep> changes_;         // Changes of vote that their servers have not reported yet.
     std::set<Sid> decided_, looking_;
-    std::set<Sid> inHandover_; // These servers last became LOOKING because of a handover.
+    bool hasUnreachableLeader_ = false; // True if there is a leader that none of `looking_` can reach.
+    std::set<Sid> inHandover_;          // These servers last became LOOKING because of a handover.
     // The latest vote that one server has received from another, with its candidate.
     std::map<std::pair<Sid, Sid>, std::pair<Sid, ReplayStep::Message>> votes_;
     Instant last_ = Instant::min(); // The end of the latest step.

@@ -8,7 +8,22 @@ bool ReplayStep::involves(ensemble::ServerKey key) const {
     return std::ranges::any_of(servers, [key](const auto& each) { return key == each.first; });
 }
 
+// Reverts a server's copy of a write to the stage that a step has reached.
+static void showProgress(ensemble::SceneServer& server, Sid sid, const ReplayStep::Progress& progress) {
+    std::vector<ensemble::LogEntry>& entries = server.log.entries;
+    const auto entry = std::ranges::find(entries, progress.zxid.value(), &ensemble::LogEntry::zxid);
+    if (entry == entries.end()) return;
+
+    entry->committed = progress.committed.contains(sid);
+    if (entry->committed || progress.logged.contains(sid) || entry == entries.begin()) return;
+    entries.erase(entry, entries.end());
+    server.zxid = entries.back().zxid;
+}
+
 ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayStep& step) {
+    if (step.progress.zxid)
+        for (auto& [key, server] : scene.servers)
+            if (const auto sid = scene.idOf(key)) showProgress(server, *sid, step.progress);
     if (!step.isVoting()) return scene;
 
     for (auto& [key, server] : scene.servers) {

@@ -82,7 +82,7 @@ struct ReplayStep {
     std::vector<Message> messages{};
     Sid leader = 0;           // The elected leader. It is 0 before a decision.
     std::int64_t epoch = 0;   // The leader's new epoch, once it is known.
-    bool established = false; // True if the leader was already serving.
+    bool established = false; // True if the leader was already serving. In NoLeader, it is unreachable.
     bool isHandover = false;  // True if the previous leader named this one, so that no server voted.
     Instant write = kNever;   // The Write::at of the step's write, or kNever in an election.
     Progress progress{};
@@ -111,7 +111,8 @@ struct Replay {
 };
 
 // Returns the scene to show for a step, given the scene at its end. A server can become LOOKING, vote, change
-// its vote and decide with one timestamp, so this removes what belongs to the following steps.
+// its vote and decide with one timestamp, and the stages of a write overlap, so this removes what belongs to
+// the following steps.
 ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayStep& step);
 
 // Returns the scene with each change of vote starting from the vote that the server had in an earlier scene,

@@ -160,7 +160,10 @@ void RewindableWorld::workAtRest(server::AtRest what, Sid sid) {
     if (!end) return;
     view.epoch = end->epoch;
     view.zxid = end->zxid;
-    if (end->logged) handleEvent({now(), world_->scheduler().wall(), sid, *end->logged});
+    if (const auto& logged = end->logged) {
+        writes_[{logged->zxid, logged->session}] = {{logged->zxid, logged->path, "", logged->session}};
+        handleEvent({now(), world_->scheduler().wall(), sid, *logged});
+    }
     reportState(sid, ServerState::Stopped, end->told);
 }
 
@@ -205,25 +208,51 @@ ensemble::Scriptable::Znodes RewindableWorld::znodes(std::optional<Sid> of) cons
     return all;
 }
 
-std::vector<ensemble::LoggedWrite> RewindableWorld::writesAfter(Zxid zxid) const {
+std::vector<ensemble::LoggedWrite> RewindableWorld::writes() const {
     std::vector<ensemble::LoggedWrite> all;
-    for (auto each = writes_.upper_bound(zxid); each != writes_.end(); ++each)
-        all.push_back(each->second);
+    for (const auto& [transaction, writes] : writes_)
+        all.insert(all.end(), writes.begin(), writes.end());
     return all;
 }
 
+// Appends the writes of a transaction or of one operation of a multi. `write` has the zxid and the session.
+static void appendWrites(const jute::TxnBody& body, ensemble::LoggedWrite write,
+                         std::vector<ensemble::LoggedWrite>& writes) {
+    const auto append = [&](const std::string& path, std::optional<std::string> value) {
+        write.path = path;
+        write.value = std::move(value);
+        if (!tree::isReserved(path)) writes.push_back(write);
+    };
+    std::visit(
+        [&](const auto& record) {
+            if constexpr (requires { record.data; })
+                append(record.path,
+                       record.data.value_or("").substr(0, ensemble::LoggedWrite::kMaxValueBytes));
+        },
+        body);
+
+    if (const auto* const deleted = std::get_if<jute::DeleteTxn>(&body)) append(deleted->path, {});
+    if (const auto* const closed = std::get_if<jute::CloseSessionTxn>(&body);
+        closed != nullptr && closed->paths)
+        for (const std::string& path : *closed->paths)
+            append(path, {});
+
+    const auto* const multi = std::get_if<jute::MultiTxn>(&body);
+    if (multi == nullptr) return;
+    for (const jute::SubTxn& operation : multi->txns) {
+        if (!operation.body) continue;
+        jute::Reader in(*operation.body);
+        if (const auto decoded = jute::decodeTxnBody(static_cast<jute::OpCode>(operation.type), in))
+            appendWrites(*decoded, write, writes);
+    }
+}
+
 void RewindableWorld::recordWrite(Zxid zxid, const std::string& bytes) {
-    if (writes_.contains(zxid)) return;
     const auto txn = jute::decodeTxn(bytes);
     if (!txn) return;
 
-    if (const auto* const created = std::get_if<jute::CreateTxn>(&txn->body))
-        writes_[zxid] = {zxid, created->path, created->data.value_or(""),
-                         created->ephemeral ? txn->header.clientId : 0};
-    else if (const auto* const changed = std::get_if<jute::SetDataTxn>(&txn->body))
-        writes_[zxid] = {zxid, changed->path, changed->data.value_or("")};
-    else if (const auto* const deleted = std::get_if<jute::DeleteTxn>(&txn->body))
-        writes_[zxid] = {zxid, deleted->path, std::nullopt};
+    const auto [entry, isNew] = writes_.try_emplace({zxid, txn->header.clientId});
+    if (isNew) appendWrites(txn->body, {zxid, {}, {}, txn->header.clientId}, entry->second);
 }
 
 // Updates the server views. A server that was running and no longer exists has failed on its own.

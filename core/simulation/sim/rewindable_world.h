@@ -39,7 +39,7 @@ class RewindableWorld : public ClientSide {
     std::optional<admin::NodeStatus> status(Sid sid) const;
     // See Scriptable::readTree() and Scriptable::readWrites().
     ensemble::Scriptable::Znodes znodes(std::optional<Sid> of = {}) const;
-    std::vector<ensemble::LoggedWrite> writesAfter(Zxid zxid) const;
+    std::vector<ensemble::LoggedWrite> writes() const;
     // Returns true if anything other than the servers' zxids has changed since takeChanged().
     bool changed() const { return changed_; }
     bool takeChanged() { return std::exchange(changed_, false); }
@@ -84,7 +84,7 @@ class RewindableWorld : public ClientSide {
     // Schedules client timers and deliveries separately, so that the World can be replayed without clients.
     Scheduler clients_;
     std::vector<ClientId> temporaryClients_; // A rewind closes these connections.
-    std::map<Zxid, ensemble::LoggedWrite> writes_;
+    std::map<std::pair<Zxid, SessionId>, std::vector<ensemble::LoggedWrite>> writes_;
     bool changed_ = false, replaying_ = false;
 };
 

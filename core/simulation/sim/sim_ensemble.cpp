@@ -127,8 +127,8 @@ class SimEnsemble : public ensemble::Group,
     void readTree(std::optional<Sid> server, std::function<void(Scriptable::Znodes)> done) override {
         post([this, server, done = std::move(done)] { done(world_.znodes(server)); });
     }
-    void readWrites(Zxid after, std::function<void(std::vector<ensemble::LoggedWrite>)> done) override {
-        post([this, after, done = std::move(done)] { done(world_.writesAfter(after)); });
+    void readWrites(std::function<void(std::vector<ensemble::LoggedWrite>)> done) override {
+        post([this, done = std::move(done)] { done(world_.writes()); });
     }
     std::shared_ptr<Connection> dialScripted(client::Options options,
                                              std::function<void(const client::Status&)> onStatus) override {

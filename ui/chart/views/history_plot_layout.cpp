@@ -1,5 +1,6 @@
 #include "ui/chart/views/history_plot_layout.h"
 
+#include "ensemble/election_scene.h"
 #include "ensemble/ensemble.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
@@ -15,6 +16,7 @@
 #include <map>
 #include <set>
 #include <tuple>
+#include <utility>
 
 namespace viv {
 namespace {
@@ -122,11 +124,34 @@ std::vector<zk::health::StatePhase> phasesByLeader(const HistoryPlotData& data, 
     return phases;
 }
 
+// Returns whom a polled learner followed at the last time in this period at which any member was LEADING.
+std::optional<std::size_t> polledLeaderIn(const HistoryPlotData& data, std::size_t learner,
+                                          std::int64_t fromMs, std::int64_t toMs) {
+    std::int64_t lastMs = fromMs - 1;
+    std::vector<std::size_t> leaders;
+    for (std::size_t member = 0; member < data.lanes.size(); ++member)
+        for (const zk::health::StatePhase& phase : data.lanes[member]) {
+            if (phase.state != zk::trace::ServerState::Leading || phase.from.ms > toMs) continue;
+
+            const std::int64_t endMs = std::min(toMs, std::max(phase.from.ms, phase.to.ms - 1));
+            if (endMs < fromMs || endMs < lastMs) continue;
+            if (std::exchange(lastMs, endMs) < endMs) leaders.clear();
+            leaders.push_back(member);
+        }
+
+    std::vector<std::int64_t> epochs;
+    epochs.reserve(leaders.size());
+    for (const std::size_t leader : leaders)
+        epochs.push_back(reportedEpochAt(data.history->members[leader], lastMs));
+    const auto index =
+        zk::ensemble::leaderOfPolled(reportedEpochAt(data.history->members[learner], lastMs), epochs);
+    return index ? std::optional(leaders[*index]) : std::nullopt;
+}
+
 } // namespace
 
-// During a partition, two members can be LEADING. A learner's leader has then led for most of the learner's
-// phase. Polls miss most elections, so one polled phase can have several leaders, of which the last counts.
-// In both cases, a leader in the learner's epoch comes first.
+// During a partition, two members of a lab can be LEADING. A learner's leader is then in the learner's epoch,
+// and has led for most of the learner's phase.
 std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::WallTime time) const {
     using enum zk::trace::ServerState;
     const auto own = std::find_if(lanes[member].rbegin(), lanes[member].rend(), [&](const auto& phase) {
@@ -135,6 +160,7 @@ std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::Wal
     });
     if (own == lanes[member].rend()) return {};
     if (own->state == Leading) return member;
+    if (history->polled) return polledLeaderIn(*this, member, own->from.ms, std::min(own->to.ms, time.ms));
 
     std::optional<std::size_t> leader;
     const std::int64_t epoch = reportedEpochAt(history->members[member], std::min(own->to.ms, time.ms));
@@ -145,8 +171,8 @@ std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::Wal
                                to = std::min({phase.to.ms, own->to.ms, time.ms});
             if (phase.state != Leading || to < from) continue;
 
-            const std::tuple rank(reportedEpochAt(history->members[other], to) == epoch,
-                                  history->polled ? to : to - from, phase.from.ms);
+            const std::tuple rank(reportedEpochAt(history->members[other], to) == epoch, to - from,
+                                  phase.from.ms);
             if (leader && rank < best) continue;
             leader = other;
             best = rank;
@@ -213,7 +239,12 @@ QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
 // A compact plot has the members above their zxid or their status, so that its margin is narrow.
 QStringList HistoryPlotLayout::endLines(const zk::health::ChartEnd& end) const {
     if (!data_.compact) return {endText(end)};
-    return {rowName(end.members),
+    // A bare range of IDs would look like a zxid.
+    const bool isList =
+        end.members.size() > 1 && std::ranges::all_of(end.members, [this](std::size_t member) {
+            return isNamedById(data_.keys[member]);
+        });
+    return {isList ? tr("Servers %1").arg(rowName(end.members)) : rowName(end.members),
             end.status ? fromCore(end.status) : numberText(zk::health::zxidLabel(end.zxid))};
 }
 

@@ -52,13 +52,14 @@ void PanelButtons::refresh() {
         const bool isInLesson =
             view_.lesson() != nullptr && view_.offers(each) &&
             std::ranges::count(view_.lesson()->lesson().steps, each, &zk::lesson::Step::view) > 0;
-        views_->button(int(each))->setVisible(isInLesson || view_.view() == each);
+        const bool isOffered = each == View::Overview && view_.offers(each);
+        views_->button(int(each))->setVisible(isInLesson || isOffered || view_.view() == each);
     }
 
     // The replay of a write has no votes, and always shows the logs.
     const ReplayStep* const step =
         view_.ensemble() != nullptr ? view_.ensemble()->playback().replayStep() : nullptr;
-    const bool showsWrite = step != nullptr && step->write != zk::kNever && view_.view() != View::Timeline;
+    const bool showsWrite = step != nullptr && step->write != zk::kNever && view_.view() < View::Timeline;
     views_->button(int(View::Votes))->setEnabled(!showsWrite);
     chart_->setEnabled(view_.offersChart());
     (view_.showsChart() ? chart_ : views_->button(int(showsWrite ? View::Logs : view_.view())))

@@ -83,7 +83,7 @@ void drawDiagramPanel(Canvas& canvas, DiagramInput input, const QRectF& area) {
 
     if (input.step != nullptr && input.step->kind == ReplayStep::Kind::Truncated) {
         input.view = View::Logs;
-        input.caption = ReplayText::captionOf(input.recording, *input.replay, *input.step).reason;
+        input.caption = ReplayText::captionOf(input.recording, *input.replay, *input.step).title;
     }
     if (input.step != nullptr) input.selected.reset();
     if (input.view == View::Logs) return drawLogs(canvas, input, area);

@@ -1,6 +1,6 @@
-// Lays out the classroom's diagram: the servers on the left, one panel on the right, and a caption below. A
-// lesson's clients take the place of both the servers and the panel. Live ensembles, replays and lessons all
-// have this layout. Use these functions on the GUI thread only.
+// Lays out the classroom's diagram: the servers on the left, one panel on the right, and a caption below. The
+// overview gives the servers the whole width, and a lesson's clients can take the place of both. Live
+// ensembles, replays and lessons all have this layout. Use these functions on the GUI thread only.
 #pragma once
 
 #include "lesson/clients.h"
@@ -10,7 +10,6 @@
 #include "ui/replay/models/protocol_text.h"
 #include "ui/replay/models/recording.h"
 
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -116,11 +115,10 @@ void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 // Returns the legend's entries for the marks that drawServers() uses, with the most important first.
 std::vector<LegendEntry> serversLegend(const DiagramInput& input);
 // Adds a bar to the current item. Each voter of `share` is a segment whose width is its weight, and those in
-// `counted` are first. A voter that has no entry in `hues` is grey. A mark shows the quorum. Returns the
+// `counted` are first and have the colour `hue`. The others are grey. A mark shows the quorum. Returns the
 // mark's horizontal position.
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
-                     const std::set<ServerKey>& counted, const std::map<ServerKey, Hue>& hues,
-                     const QRectF& bar);
+                     const std::set<ServerKey>& counted, Hue hue, const QRectF& bar);
 // Adds the size of the quorum to the current item, at the top of the area and above that mark.
 void drawQuorumLabel(Canvas& canvas, const ElectionScene& scene, double mark, const QRectF& area);
 // These return the heights below which drawServers() and drawVotes() cannot show this many servers.

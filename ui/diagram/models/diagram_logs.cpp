@@ -6,10 +6,8 @@
 #include "ui/diagram/models/classroom_tooltips.h"
 #include "ui/diagram/models/diagram_panels.h"
 #include "ui/diagram/models/server_style.h"
-#include "ui/replay/models/write_client.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -445,9 +443,6 @@ LogsPanel::Label LogsPanel::labelOf(const zk::ensemble::LogEntry& entry) const {
 
         label.style.fixed = true;
         label.text = verb + path;
-        // Without their leading zeros, the writes of both sides of a partition fit on a slide.
-        static const QRegularExpression kZeros(QStringLiteral("-0+(?=\\d)"));
-        if (entry.path.starts_with(WriteClient::kPath)) label.text.replace(kZeros, QStringLiteral("-…"));
         if (widthOfText(label.text, label.style) > kWidestLabel) label.text = verb + path.section(u'/', -1);
     }
 

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram_panels.h"
-#include "ui/replay/models/write_client.h"
+#include "ui/replay/models/value_source.h"
 
 #include <algorithm>
 #include <map>
@@ -150,7 +150,7 @@ std::vector<std::size_t> logColumnsByImportance(const LogGrid& grid, const QStri
     for (const LogRow& row : grid.rows) {
         for (const LogCell& cell : row.cells) {
             if (captionHasWord(caption, zxidText(cell.entry.zxid))) promote(cell.column, Named);
-            if (cell.entry.path.starts_with(WriteClient::kPath) && !cell.isDiscarded())
+            if (cell.entry.path == ValueSource::kPath && !cell.isDiscarded())
                 ownWrite = std::max(ownWrite.value_or(0), cell.column);
             if (captionHasPath(caption, cell.entry.path)) {
                 promote(cell.column, SamePath);

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/diagram/models/routes.h"
 #include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
@@ -79,6 +80,27 @@ std::vector<ShownMessage> messagesKeptByStep(const DiagramInput& input) {
     return kept;
 }
 
+// Returns the first copy of each first vote that a voter has sent to a running voter. The step itself is only
+// a stage, so the votes can have been sent after it.
+std::vector<ShownMessage> firstVotesOfStep(const DiagramInput& input, const ElectionScene& scene) {
+    const auto& all = input.recording.messages();
+    const std::set<ServerKey> running = scene.running();
+    std::set<std::pair<Sid, Sid>> links;
+    std::vector<ShownMessage> found;
+    auto message = std::ranges::lower_bound(all, input.replay->from(), {}, &Recording::Message::sent);
+    for (; message != all.end() && message->sent <= input.replay->until(); ++message) {
+        const auto* const sent = input.recording.events()[message->sending].as<zk::trace::VoteSent>();
+        const auto part = input.step->servers.find(message->from);
+        if (sent == nullptr || part == input.step->servers.end() || part->second.vote != sent->vote) continue;
+
+        if (running.contains(message->from) && running.contains(message->to) &&
+            links.emplace(message->from, message->to).second)
+            found.push_back({std::size_t(message - all.begin()),
+                             input.reducedMotion ? std::nullopt : input.stepProgress});
+    }
+    return found;
+}
+
 // Returns the messages that the caption of the replayed step is about.
 std::vector<ShownMessage> messagesOfReplayStep(const DiagramInput& input) {
     std::vector<ShownMessage> found;
@@ -126,8 +148,8 @@ std::vector<RoutedMessage> routeMessages(const Recording& recording,
         // Messages on the same route form a queue, with the earliest next to the receiver.
         const std::pair ends(message.from, message.to);
         const double share = std::clamp(0.5 + 0.25 * ((used.at(ends) - 1) / 2.0 - earlier[ends]++), 0.1, 0.9);
-        routed.push_back(
-            {shown, message.from, message.to, &sending, messageLabel(sending), route, twoWay, share});
+        const QString label = shown.label.isEmpty() ? messageLabel(sending) : shown.label;
+        routed.push_back({shown, message.from, message.to, &sending, label, route, twoWay, share});
     }
     return routed;
 }
@@ -176,11 +198,6 @@ double preferredShare(const MessageTag& tag) {
     if (oneSender && oneReceiver) return first.share;
     if (oneSender) return 0.2;
     return oneReceiver ? 0.7 : 0.5;
-}
-
-bool routeCrosses(const QLineF& route, const QRectF& box) {
-    return route.intersects({box.topLeft(), box.bottomRight()}, nullptr) == QLineF::BoundedIntersection ||
-           route.intersects({box.bottomLeft(), box.topRight()}, nullptr) == QLineF::BoundedIntersection;
 }
 
 // Returns the box of a label at a share of a message's route. On a link that is used in both directions, the
@@ -388,7 +405,8 @@ std::vector<ShownMessage> shownMessages(const DiagramInput& input, const Electio
     std::vector<ShownMessage> shown;
     if (input.now) return shown;
     if (input.step != nullptr) {
-        shown = messagesOfReplayStep(input);
+        const bool hasFirstVotes = input.step->kind == ReplayStep::Kind::FirstVotes;
+        shown = hasFirstVotes ? firstVotesOfStep(input, scene) : messagesOfReplayStep(input);
     } else if (input.clean) {
         shown = messagesKeptByStep(input);
     } else {

@@ -17,6 +17,7 @@ struct ShownMessage {
     std::optional<double> progress{}; // It runs from 0 (sender) to 1, and is empty on a clean frame.
     bool lost = false;
     bool labelled = true;
+    QString label{}; // If this is set, it replaces the protocol's name.
 };
 
 // Returns the messages that the diagram shows, in the order in which they were sent.

@@ -1,12 +1,13 @@
 #include "ui/diagram/models/diagram_overview.h"
 
 #include "ui/bridge/text.h"
-#include "ui/diagram/models/classroom_tooltips.h"
+#include "ui/diagram/models/diagram_network.h"
 #include "ui/diagram/models/diagram_panels.h"
-#include "ui/diagram/models/label_space.h"
+#include "ui/diagram/models/diagram_servers.h"
+#include "ui/diagram/models/diagram_values.h"
 #include "ui/diagram/models/lesson_language.h"
-#include "ui/diagram/models/overview_layout.h"
 #include "ui/diagram/models/overview_movement.h"
+#include "ui/diagram/models/routes.h"
 #include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
@@ -15,9 +16,8 @@
 #include <QTransform>
 
 #include <algorithm>
-#include <chrono>
+#include <cstddef>
 #include <optional>
-#include <span>
 #include <utility>
 #include <vector>
 
@@ -25,17 +25,44 @@ namespace viv {
 
 namespace {
 
-std::vector<ServerKey> overviewServers(const ElectionScene& scene) {
-    std::vector<ServerKey> keys;
-    for (const auto& [key, server] : scene.servers)
-        keys.push_back(key);
-    return keys;
+constexpr std::size_t kMaxOverviewClients = 4;
+constexpr QSizeF kOverviewClient(176, 76);
+constexpr double kOverviewGap = 6;
+
+// Only a lesson introduces the parts one at a time.
+zk::lesson::Drawing overviewDrawingOf(const DiagramInput& input) {
+    using enum zk::lesson::Part;
+    return input.lesson ? input.overview.drawing
+                        : zk::lesson::Drawing{.parts = {Clients, Values, States, Zxids, Epochs}};
 }
 
-std::span<const zk::lesson::SceneClient> overviewClients(const DiagramInput& input) {
-    if (!input.overview.drawing.has(zk::lesson::Part::Clients)) return {};
-    const std::span all(input.clients.clients);
-    return all.first(std::min(all.size(), OverviewLayout::kMaxClients));
+DiagramInput inputAtMoment(DiagramInput input, Instant moment) {
+    input.moment = moment;
+    return input;
+}
+
+bool isTallOverview(const QRectF& area) {
+    return area.height() > area.width();
+}
+
+double widestOverviewValue(const ElectionScene& scene) {
+    return scene.servers.size() <= 3 ? 190 : 140;
+}
+
+// The clients are at the left, or at the top of a tall area. Of three servers, the one with the largest ID
+// usually leads, so it faces them.
+Ring overviewRingOf(const QRectF& area, const ElectionScene& scene) {
+    const bool isTriangle = scene.servers.size() == 3;
+    const QRectF inside = area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin);
+    if (isTallOverview(area)) {
+        constexpr double kSide = 20, kAbove = 190, kBelow = 116;
+        return {inside.adjusted(kSide, isTriangle ? kAbove : kAbove / 2, -kSide, -kBelow), scene,
+                isTriangle ? 120.0 : 0.0};
+    }
+
+    const double values = widestOverviewValue(scene);
+    return {inside.adjusted(kOverviewClient.width() + values, 0, -values - kOverviewGap, 0), scene,
+            isTriangle ? 30.0 : 0.0};
 }
 
 class OverviewPainter {
@@ -43,187 +70,116 @@ class OverviewPainter {
 
   public:
     OverviewPainter(Canvas& canvas, const DiagramInput& input, const QRectF& area)
-        : canvas_(canvas), input_(input), drawing_(input.overview.drawing), movement_(movementOf(input)),
-          scene_(input.lesson ? input.recording.sceneAt(movement_.moment) : input.scene()),
-          clients_(overviewClients(input)), layout_(area, overviewServers(scene_), clients_.size()) {}
+        : canvas_(canvas), area_(area), drawing_(overviewDrawingOf(input)), movement_(movementOf(input)),
+          input_(inputAtMoment(input, movement_.moment)), scene_(input_.scene()),
+          ring_(overviewRingOf(area, scene_)), space_(area) {}
     void draw();
 
   private:
     using Part = zk::lesson::Part;
     using Role = FrameItem::Role;
-    using State = zk::trace::ServerState;
     using ClientState = zk::lesson::SceneClient::State;
 
-    // A line of text next to a server.
-    struct Row {
-        enum class Kind { Committed, Pending, Note };
-        Kind kind = Kind::Note;
-        QString text{};
+    struct Client {
+        zk::lesson::SceneClient state;
+        QString status;
+        QRectF box{};
+        QPolygonF route{}; // It leads to the client's server, and is empty if there is none.
     };
 
-    bool isDrawn(ServerKey key) const;
-    bool follows(ServerKey follower, ServerKey leader) const;
-    void drawLink(ServerKey one, ServerKey other);
+    bool isDrawn(ServerKey key) const { return includesServer(drawing_, scene_, key); }
+    void drawLinks(const std::vector<ShownMessage>& messages);
     void drawServer(ServerKey key);
-    std::vector<Row> rowsOf(ServerKey key) const;
-    void drawRows(ServerKey key);
-    void drawClient(std::size_t index);
     QString statusOf(const zk::lesson::SceneClient& client) const;
+    void placeClients();
+    void routeClients(const Frame& values);
+    void drawClient(const Client& client);
     QPolygonF routeOf(const TravellingMessage& message) const;
     void drawMessage(const TravellingMessage& message);
 
     Canvas& canvas_;
-    const DiagramInput& input_;
-    const zk::lesson::Drawing& drawing_;
+    const QRectF area_;
+    const zk::lesson::Drawing drawing_;
     const OverviewMovement movement_;
+    const DiagramInput input_;
     const ElectionScene scene_;
-    const std::span<const zk::lesson::SceneClient> clients_;
-    const OverviewLayout layout_;
+    const Ring ring_;
+    LabelSpace space_;
+    std::vector<Client> clients_;
 };
 
 void OverviewPainter::draw() {
-    std::vector<ServerKey> servers = overviewServers(scene_);
-    std::erase_if(servers, [this](ServerKey key) { return !isDrawn(key); });
-    for (const ServerKey one : servers)
-        for (const ServerKey other : servers)
-            if (one < other) drawLink(one, other);
-
-    for (std::size_t index = 0; index < clients_.size(); ++index)
-        drawClient(index);
-    for (const ServerKey key : servers) {
-        drawServer(key);
-        drawRows(key);
+    std::vector<ShownMessage> messages;
+    if (!input_.lesson) messages = shownMessages(input_, scene_);
+    for (ShownMessage& message : messages) {
+        const std::size_t sending = input_.recording.messages()[message.index].sending;
+        message.label = plainMessageText(input_.recording, input_.recording.events()[sending]);
     }
+    drawLinks(messages);
+
+    placeClients();
+    for (const auto& [key, server] : scene_.servers)
+        space_.occupy(ring_.bounds(key));
+
+    // The values leave the way from the clients to the nearest of three servers free.
+    LabelSpace room = space_;
+    if (!isTallOverview(area_) && scene_.servers.size() == 3) {
+        const QRectF nearest = ring_.body(scene_.servers.rbegin()->first);
+        room.occupy({area_.left(), nearest.center().y() - 20, nearest.left() - area_.left(), 40});
+    }
+    Canvas values(area_.size());
+    drawServerValues(values, input_, scene_, drawing_, ring_, widestOverviewValue(scene_), room);
+    for (const FrameItem& item : values.frame().items)
+        space_.occupy(item.bounds);
+
+    routeClients(values.frame());
+    for (const Client& client : clients_)
+        drawClient(client);
+    drawMessages(canvas_, input_.recording, messages, ring_, space_);
+    for (const auto& [key, server] : scene_.servers)
+        if (isDrawn(key)) drawServer(key);
+    canvas_.add(values.frame(), {});
+
     for (const TravellingMessage& message : movement_.messages)
         drawMessage(message);
 }
 
 // --- Servers ---
 
-bool OverviewPainter::isDrawn(ServerKey key) const {
-    if (!scene_.servers.contains(key)) return false;
-    return drawing_.servers.empty() || drawing_.servers.contains(scene_.idOf(key).value());
-}
-
-// Returns true if the follower is connected to this leader, even if one of them is paused.
-bool OverviewPainter::follows(ServerKey follower, ServerKey leader) const {
-    const SceneServer& server = scene_.servers.at(follower);
-    return server.state != State::Looking && server.vote && ServerKey(server.vote->leader) == leader;
-}
-
-// Two followers exchange nothing, so they have no link unless it is cut.
-void OverviewPainter::drawLink(ServerKey one, ServerKey other) {
-    const State first = scene_.servers.at(one).state, second = scene_.servers.at(other).state;
-    const bool isDown = !zk::ensemble::isRunning(first) || !zk::ensemble::isRunning(second);
-    const bool isCut = !isDown && !scene_.joined(one, other);
-    const bool isLed = follows(one, other) || follows(other, one);
-    if (!isDown && !isCut && !isLed && first != State::Looking && second != State::Looking) return;
-
-    const QString name = QStringLiteral("link:%1:%2").arg(input_.nameOf(one), input_.nameOf(other));
-    FrameItem& item = canvas_.begin(Role::Link, name);
-    item.server = one;
-    item.peer = other;
-
-    const QPolygonF ends = layout_.link(one, other);
-    const QLineF line(ends.front(), ends.back());
-    if (isDown) return drawBrokenLink(canvas_, line);
-    if (isCut) {
-        canvas_.line(ends, {{Hue::Crashed}, 2.5, Stroke::Dash::Dotted});
-        canvas_.cross(line.pointAt(0.14), 10, {{Hue::Crashed}, 4});
-        return canvas_.describe(
-            tr("The link between servers %1 and %2 is cut.").arg(input_.nameOf(one), input_.nameOf(other)));
+void OverviewPainter::drawLinks(const std::vector<ShownMessage>& messages) {
+    if (drawing_.has(Part::States) && drawing_.servers.empty()) {
+        drawNetwork(canvas_, scene_, partitionsOf(scene_), ring_, space_);
+        return drawSupportLinks(canvas_, input_, scene_, ring_, messages);
     }
 
-    const Hue hue = ownHueOf(scene_, follows(one, other) ? other : one);
-    canvas_.line(ends, {isLed && drawing_.has(Part::States) ? Tint{hue} : Tint{Hue::Quiet, 50}, 3});
+    // Until a lesson has introduced the states of all servers, their links have no colour.
+    for (const auto& [key, server] : scene_.servers) {
+        const auto leader = supportedBy(scene_, key);
+        if (!leader || leader == key || !isDrawn(key) || !isDrawn(*leader)) continue;
+
+        const QLineF line = ring_.link(*leader, key);
+        canvas_.begin(Role::Link,
+                      QStringLiteral("supports:%1:%2").arg(input_.nameOf(key), input_.nameOf(*leader)));
+        if (scene_.joined(key, *leader))
+            canvas_.line(QPolygonF() << line.p1() << line.p2(), {{Hue::Quiet, 50}, 3});
+        else
+            drawBrokenLink(canvas_, line);
+    }
 }
 
 void OverviewPainter::drawServer(ServerKey key) {
-    const SceneServer& server = scene_.servers.at(key);
-    const QString name = input_.nameOf(key);
-    const QRectF disc = layout_.disc(key);
-    const bool hasState = drawing_.has(Part::States) || !server.isUp();
-    FrameItem& item = canvas_.begin(Role::Server, QStringLiteral("server:%1").arg(name),
-                                    hasState ? ClassroomTooltips::of(server.state) : QString());
-    item.server = key;
+    if (drawing_.has(Part::States) || !scene_.servers.at(key).isUp())
+        return drawOneServer(canvas_, input_, scene_, key, ring_);
 
-    if (hasState) {
-        drawServerDisc(canvas_, scene_, key, disc);
-        canvas_.describe(tr("Server %1 is %2.").arg(name, ProtocolText::stateOf(server)));
-    } else {
-        const double radius = disc.width() / 2;
-        canvas_.ellipse(disc, {Hue::Ground}, {{Hue::Text}, 3});
-        canvas_.text(name, {.size = int(radius * 0.68), .bold = true},
-                     disc.center() - QPointF(0, radius * 0.2), Qt::AlignCenter);
-        canvas_.text(tr("Server"), kQuietText, disc.center() + QPointF(0, radius * 0.42), Qt::AlignCenter);
-        canvas_.describe(tr("Server %1 is running.").arg(name));
-    }
-
-    // The timeout is drawn only while it visibly runs down.
-    const QRectF ring = disc.adjusted(-7, -7, 7, 7);
-    const TimerInterval& wait = server.silenceTimeout;
-    if (server.isUp() && wait.runsAt(movement_.moment - std::chrono::milliseconds(200)) && !input_.clean)
-        canvas_.arc(ring,
-                    std::chrono::duration<double>(wait.until - movement_.moment) / (wait.until - wait.from),
-                    {{Hue::Quiet}, 5});
-    else if (input_.selected == key)
-        canvas_.ellipse(ring, {}, {{supportedHueOf(scene_, key), 35}, 3});
-    if (hasState) drawVoteBadge(canvas_, server, disc);
-    item.bounds = disc;
-}
-
-// Returns the latest writes, as many as there is room for, and then the notes.
-std::vector<OverviewPainter::Row> OverviewPainter::rowsOf(ServerKey key) const {
-    const SceneServer& server = scene_.servers.at(key);
-    const zk::lesson::ServerValues values = zk::lesson::valuesOf(server.log, input_.overview.writes);
-
-    std::vector<Row> rows;
-    if (drawing_.has(Part::Values)) {
-        for (const zk::lesson::LoggedWrite& write : values.committed)
-            rows.push_back({Row::Kind::Committed, writeText(write)});
-        for (const zk::lesson::LoggedWrite& write : values.pending)
-            rows.push_back({Row::Kind::Pending, writeText(write)});
-        if (rows.empty() && !server.log.hasEarlier) rows.push_back({Row::Kind::Note, tr("no data")});
-    }
-
-    const auto& latest = values.pending.empty() ? values.committed : values.pending;
-    if (drawing_.has(Part::Zxids) && !latest.empty())
-        rows.push_back({Row::Kind::Note, tr("zxid %1").arg(zxidText(latest.back().zxid))});
-    if (drawing_.has(Part::Epochs)) rows.push_back({Row::Kind::Note, tr("epoch %1").arg(server.epoch)});
-
-    rows.erase(rows.begin(), rows.end() - std::ptrdiff_t(std::min(rows.size(), OverviewLayout::kMaxRows)));
-    return rows;
-}
-
-void OverviewPainter::drawRows(ServerKey key) {
-    const std::vector<Row> rows = rowsOf(key);
-    const QString name = input_.nameOf(key);
-    const bool isRunning = zk::ensemble::isRunning(scene_.servers.at(key).state);
-    for (std::size_t index = 0; index < rows.size(); ++index) {
-        const auto& [kind, text] = rows[index];
-        const QRectF box = layout_.row(key, index, rows.size());
-        TextStyle style{.size = 20, .tint = {isRunning ? Hue::Text : Hue::Quiet}, .bold = true};
-
-        QString meaning = tr("Server %1: %2.").arg(name, text);
-        if (kind == Row::Kind::Committed) meaning = tr("Server %1 has committed %2.").arg(name, text);
-        if (kind == Row::Kind::Pending)
-            meaning = tr("Server %1 has stored %2, but has not committed it.").arg(name, text);
-        const QString prefix = kind == Row::Kind::Note ? QStringLiteral("note") : QStringLiteral("value");
-        canvas_.begin(Role::Entry, QStringLiteral("%1:%2:%3").arg(prefix, name).arg(index), meaning);
-        canvas_.describe(meaning);
-
-        if (kind == Row::Kind::Committed) {
-            canvas_.box(box, {Hue::Quiet, isRunning ? 12 : 5}, {}, 6);
-        } else if (kind == Row::Kind::Pending) {
-            style.tint = {supportedHueOf(scene_, key)};
-            canvas_.box(box, {Hue::Ground}, {style.tint, 2, Stroke::Dash::Dashed}, 6);
-        } else {
-            style = {.size = 20, .tint = {Hue::Quiet}};
-        }
-
-        if (widthOfText(text, style) > box.width() - 8) style.size = kSmallestText;
-        canvas_.text(elideText(text, style, box.width() - 4), style, box.center(), Qt::AlignCenter);
-    }
+    const QString name = input_.nameOf(key), running = tr("Server %1 is running.").arg(name);
+    const QRectF disc = ring_.body(key);
+    const double radius = disc.width() / 2;
+    canvas_.begin(Role::Server, QStringLiteral("server:%1").arg(name), running).server = key;
+    canvas_.ellipse(disc, {Hue::Ground}, {{Hue::Text}, 3});
+    canvas_.text(tr("Server"), kQuietText, disc.center() - QPointF(0, radius * 0.4), Qt::AlignCenter);
+    canvas_.text(name, {.size = int(radius * 0.68), .bold = true}, disc.center() + QPointF(0, radius * 0.22),
+                 Qt::AlignCenter);
+    canvas_.describe(running);
 }
 
 // --- Clients ---
@@ -246,50 +202,102 @@ QString OverviewPainter::statusOf(const zk::lesson::SceneClient& client) const {
     return watches ? tr("watching") : QString();
 }
 
-void OverviewPainter::drawClient(std::size_t index) {
-    const zk::lesson::SceneClient& client = clients_[index];
-    const QString id = fromUtf8(client.name);
-    const bool isActive = client.state == ClientState::Connected && !client.paused;
+// The client of a replayed write takes the place of the lesson's clients.
+void OverviewPainter::placeClients() {
+    if (input_.step != nullptr && input_.replay->write) {
+        const Recording::Write& write = *input_.replay->write;
+        const auto [status, hue] = writingClientStatus(write, input_.step->kind);
+        const ClientState state = hue == Hue::Crashed ? ClientState::Disconnected : ClientState::Connected;
+        clients_.push_back(
+            {{.name = {}, .state = state, .server = write.server, .label = {}, .command = {}, .response = {}},
+             status});
+    } else if (drawing_.has(Part::Clients)) {
+        for (const zk::lesson::SceneClient& client : input_.clients.clients)
+            if (clients_.size() < kMaxOverviewClients) clients_.push_back({client, statusOf(client)});
+    }
 
-    // A first request travels before the client's session exists.
-    std::optional<Sid> server;
-    if (client.state == ClientState::Connected) server = client.server;
-    for (const TravellingMessage& message : movement_.messages)
-        if (message.client == client.name) server = std::max(message.from, message.to);
-    if (server && isDrawn(*server)) {
+    const bool isTall = isTallOverview(area_);
+    const double count = double(clients_.size());
+    QSizeF size = kOverviewClient;
+    double& extent = isTall ? size.rwidth() : size.rheight();
+    const double pitch =
+        std::min((isTall ? area_.width() : area_.height()) / std::max(count, 1.0), 2.2 * extent);
+    extent = std::min(extent, pitch - kOverviewGap);
+
+    // With more than three servers, values are in the middle of the left side, so one client is at the top.
+    QPointF centre(area_.left() + size.width() / 2, area_.center().y() - pitch * (count - 1) / 2);
+    if (scene_.servers.size() > 3 && clients_.size() == 1)
+        centre.setY(ring_.body(scene_.servers.begin()->first).center().y());
+    if (isTall) centre = {area_.center().x() - pitch * (count - 1) / 2, area_.top() + size.height() / 2};
+    for (Client& client : clients_) {
+        client.box = centredAt(centre, size);
+        space_.occupy(client.box);
+        centre += isTall ? QPointF(pitch, 0) : QPointF(0, pitch);
+    }
+}
+
+void OverviewPainter::routeClients(const Frame& values) {
+    for (Client& client : clients_) {
+        // A first request travels before the client's session exists.
+        std::optional<Sid> server;
+        if (client.state.state == ClientState::Connected) server = client.state.server;
+        for (const TravellingMessage& message : movement_.messages)
+            if (message.client == client.state.name) server = std::max(message.from, message.to);
+        if (!server || !isDrawn(*server)) continue;
+
+        std::vector<QRectF> obstacles;
+        for (const FrameItem& item : values.items)
+            obstacles.push_back(item.bounds);
+        for (const auto& [key, other] : scene_.servers)
+            if (key != *server) obstacles.push_back(ring_.bounds(key));
+
+        const QRectF& box = client.box;
+        const QPointF start = isTallOverview(area_) ? QPointF(box.center().x(), box.bottom())
+                                                    : QPointF(box.right(), box.center().y());
+        client.route = routeToDisc(start, ring_.body(*server), obstacles, area_);
+    }
+}
+
+void OverviewPainter::drawClient(const Client& client) {
+    const QString id = fromUtf8(client.state.name);
+    const bool isActive = client.state.state == ClientState::Connected && !client.state.paused;
+    if (!client.route.isEmpty()) {
         canvas_.begin(Role::Link, QStringLiteral("connection:") + id);
-        canvas_.line(layout_.connection(index, *server),
+        canvas_.line(client.route,
                      {{Hue::Quiet, 50}, 3, isActive ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
     }
 
-    const QRectF box = layout_.client(index);
+    const QRectF& box = client.box;
+    const QString& status = client.status;
     const QString name = clients_.size() == 1 || id.isEmpty() ? tr("Client") : tr("Client %1").arg(id);
-    const QString status = statusOf(client);
-    canvas_.begin(Role::Client, QStringLiteral("client:") + id);
+    const QString description =
+        tr("%1: %2.").arg(name, status.isEmpty() ? tr("on server %1").arg(client.state.server) : status);
+    canvas_.begin(Role::Client, QStringLiteral("client:") + id, description);
     canvas_.box(box, {isActive ? Hue::Ground : Hue::Raised},
-                {{isActive ? Hue::Text : Hue::Quiet}, client.holdsLock && isActive ? 5.0 : 2.5}, 12);
+                {{isActive ? Hue::Text : Hue::Quiet}, client.state.holdsLock && isActive ? 5.0 : 2.5}, 12);
 
     const TextStyle nameStyle{.size = 23, .tint = {isActive ? Hue::Text : Hue::Quiet}, .bold = true};
     canvas_.text(elideText(name, nameStyle, box.width() - 8), nameStyle,
                  box.center() - QPointF(0, status.isEmpty() ? 0 : 14), Qt::AlignCenter);
     canvas_.text(elideText(status, kQuietText, box.width() - 8), kQuietText, box.center() + QPointF(0, 16),
                  Qt::AlignCenter);
-    canvas_.describe(
-        tr("%1: %2.").arg(name, status.isEmpty() ? tr("on server %1").arg(client.server) : status));
+    canvas_.describe(description);
 }
 
 // --- Messages ---
 
 // Returns an empty route if the sender or the receiver is not drawn.
 QPolygonF OverviewPainter::routeOf(const TravellingMessage& message) const {
-    if (!message.client)
-        return isDrawn(message.from) && isDrawn(message.to) ? layout_.link(message.from, message.to)
-                                                            : QPolygonF();
+    if (!message.client) {
+        if (!isDrawn(message.from) || !isDrawn(message.to)) return {};
+        const QLineF line = ring_.route(message.from, message.to);
+        return QPolygonF() << line.p1() << line.p2();
+    }
 
-    const auto client = std::ranges::find(clients_, *message.client, &zk::lesson::SceneClient::name);
-    const Sid server = std::max(message.from, message.to);
-    if (client == clients_.end() || !isDrawn(server)) return {};
-    QPolygonF route = layout_.connection(std::size_t(client - clients_.begin()), server);
+    const auto client =
+        std::ranges::find_if(clients_, [&](const Client& each) { return each.state.name == message.client; });
+    if (client == clients_.end()) return {};
+    QPolygonF route = client->route;
     if (message.to == 0) std::ranges::reverse(route);
     return route;
 }
@@ -303,7 +311,13 @@ void OverviewPainter::drawMessage(const TravellingMessage& message) {
     const TextStyle style{.tint = {Hue::Ground}, .bold = true};
     const QString text = elideText(message.text, style, kWidestText);
     const QSizeF size(widthOfText(text, style) + kArrowRoom + 26, 34);
-    const QRectF pill = centredAt(centreOnRoute(route, size, message.way), size);
+
+    // The links of many servers meet at their leader, so their messages stay near the middle.
+    const bool isCrowded = !message.client && scene_.servers.size() > 3;
+    QRectF pill = centredAt(centreOnRoute(route, size, isCrowded ? message.way / 2 : message.way), size);
+    pill = space_.isFree(pill) ? pill : space_.nearestFree(pill, 2 * size.height()).value_or(pill);
+    space_.occupy(pill);
+
     const QString key = QStringLiteral("message:%1:%2:%3").arg(message.from).arg(message.to);
     canvas_.begin(Role::Message, key.arg(fromUtf8(message.client.value_or(""))), message.explanation);
     canvas_.box(pill, {message.hue}, {{Hue::Ground}, 3}, size.height() / 2);
@@ -325,7 +339,7 @@ void drawOverview(Canvas& canvas, const DiagramInput& input, const QRectF& area)
 }
 
 QSizeF minimumOverviewSize(bool stacked) {
-    return stacked ? QSizeF(500, 720) : QSizeF(940, 340);
+    return stacked ? QSizeF(500, 720) : QSizeF(940, 360);
 }
 
 bool hasSentenceCaption(const DiagramInput& input) {

@@ -1,5 +1,5 @@
-// Draws the overview of a lesson: the clients and the servers together, with each server's values next to it.
-// Use these functions on the GUI thread only.
+// Draws the overview: the servers' picture without a panel, with the clients and with each server's values,
+// zxid and epoch. A lesson can omit parts of it. Use these functions on the GUI thread only.
 #pragma once
 
 #include "ui/diagram/models/diagram.h"

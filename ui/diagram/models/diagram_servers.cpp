@@ -1,10 +1,11 @@
 // Draws the servers of a diagram with their timers, and combines them with the network and the messages.
-#include "ui/diagram/models/diagram.h"
+#include "ui/diagram/models/diagram_servers.h"
 
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/classroom_tooltips.h"
 #include "ui/diagram/models/diagram_messages.h"
 #include "ui/diagram/models/diagram_network.h"
+#include "ui/diagram/models/diagram_values.h"
 #include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
@@ -54,6 +55,10 @@ struct RunningCountdown {
 std::optional<RunningCountdown> countdownOf(const SceneServer& server, const DiagramInput& input) {
     if (!server.isUp() || (input.step != nullptr && !input.step->isWait())) return {};
     const Instant moment = input.moment;
+    // The overview has no legend, so it shows only a timeout that visibly runs down.
+    if (input.view == View::Overview &&
+        (input.clean || !server.silenceTimeout.runsAt(moment - ElectionScene::kFinalizeWait)))
+        return {};
     if (server.silenceTimeout.runsAt(moment))
         return RunningCountdown{Countdown::SyncTimeout, server.silenceTimeout};
     if (server.finalizeWait.runsAt(moment))
@@ -122,53 +127,12 @@ QString explainServer(ServerKey key, const SceneServer& server, const DiagramInp
     return lines.join(QLatin1Char('\n'));
 }
 
-void drawOneServer(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, ServerKey key,
-                   const Ring& ring) {
-    const SceneServer& server = scene.servers.at(key);
-    const QString explanation = explainServer(key, server, input);
-    FrameItem& item = canvas.begin(FrameItem::Role::Server,
-                                   QStringLiteral("server:%1").arg(input.nameOf(key)), explanation);
-    item.server = key;
-
-    const QRectF disc = ring.body(key);
-    drawServerDisc(canvas, scene, key, disc);
-    if (input.selected == key)
-        canvas.ellipse(disc.adjusted(-4.5, -4.5, 4.5, 4.5), {}, {{supportedHueOf(scene, key), 28}, 6});
-
-    // At the end of a wait, only specks would be left of the other servers' countdowns.
-    const bool waitIsOver =
-        input.step != nullptr && input.step->isWait() && input.moment >= input.step->until;
-    if (const auto countdown = countdownOf(server, input); countdown && !waitIsOver)
-        drawCountdown(canvas, *countdown, input.moment, disc.adjusted(-6, -6, 6, 6));
-    drawVoteBadge(canvas, server, disc);
-    item.bounds = ring.bounds(key); // The corners of a timer's square are empty.
-
-    const QString id = input.nameOf(key), state = ProtocolText::stateOf(server);
-    canvas.describe(server.hasNoLog
-                        ? explanation
-                        : ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
-                              .arg(id, state, ProtocolText::epochOf(server), ProtocolText::zxidOf(server)));
-}
-
 // Reserves room next to a server, preferably on the outside of the ring, where no links pass.
 std::optional<QRectF> placeNextToServer(LabelSpace& space, const Ring& ring, ServerKey key, QSizeF size,
                                         double reach) {
     const auto place = space.nearestFree(centredAt(ring.outside(key), size), reach);
     if (place) space.occupy(*place);
     return place;
-}
-
-std::pair<QString, Hue> writingClientStatus(const Recording::Write& write, ReplayStep::Kind kind) {
-    switch (kind) {
-    case ReplayStep::Kind::LinksCut: return {ServerText::tr("ready"), Hue::Quiet};
-    case ReplayStep::Kind::NoSession: return {ServerText::tr("no session"), Hue::Crashed};
-    case ReplayStep::Kind::NoResponse: return {ServerText::tr("no response"), Hue::Crashed};
-    case ReplayStep::Kind::Responded:
-        if (write.outcome == Recording::Write::Outcome::Succeeded)
-            return {ServerText::tr("success"), Hue::Text};
-        return {ServerText::tr("error"), Hue::Crashed};
-    default: return {ServerText::tr("waiting"), Hue::Quiet};
-    }
 }
 
 constexpr QSizeF kWritingClientBox(124, 52), kSmallWritingClientBox(68, 28);
@@ -258,6 +222,47 @@ void drawServerPhases(Canvas& canvas, const ElectionScene& scene, const Ring& ri
 
 } // namespace
 
+void drawOneServer(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, ServerKey key,
+                   const Ring& ring) {
+    const SceneServer& server = scene.servers.at(key);
+    const QString explanation = explainServer(key, server, input);
+    FrameItem& item = canvas.begin(FrameItem::Role::Server,
+                                   QStringLiteral("server:%1").arg(input.nameOf(key)), explanation);
+    item.server = key;
+
+    const QRectF disc = ring.body(key);
+    drawServerDisc(canvas, scene, key, disc);
+    if (input.selected == key)
+        canvas.ellipse(disc.adjusted(-4.5, -4.5, 4.5, 4.5), {}, {{supportedHueOf(scene, key), 28}, 6});
+
+    // At the end of a wait, only specks would be left of the other servers' countdowns.
+    const bool waitIsOver =
+        input.step != nullptr && input.step->isWait() && input.moment >= input.step->until;
+    if (const auto countdown = countdownOf(server, input); countdown && !waitIsOver)
+        drawCountdown(canvas, *countdown, input.moment, disc.adjusted(-6, -6, 6, 6));
+    drawVoteBadge(canvas, server, disc);
+    item.bounds = ring.bounds(key); // The corners of a timer's square are empty.
+
+    const QString id = input.nameOf(key), state = ProtocolText::stateOf(server);
+    canvas.describe(server.hasNoLog
+                        ? explanation
+                        : ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
+                              .arg(id, state, ProtocolText::epochOf(server), ProtocolText::zxidOf(server)));
+}
+
+std::pair<QString, Hue> writingClientStatus(const Recording::Write& write, ReplayStep::Kind kind) {
+    switch (kind) {
+    case ReplayStep::Kind::LinksCut: return {ServerText::tr("ready"), Hue::Quiet};
+    case ReplayStep::Kind::NoSession: return {ServerText::tr("no session"), Hue::Crashed};
+    case ReplayStep::Kind::NoResponse: return {ServerText::tr("no response"), Hue::Crashed};
+    case ReplayStep::Kind::Responded:
+        if (write.outcome == Recording::Write::Outcome::Succeeded)
+            return {ServerText::tr("success"), Hue::Text};
+        return {ServerText::tr("error"), Hue::Crashed};
+    default: return {ServerText::tr("waiting"), Hue::Quiet};
+    }
+}
+
 double minimumServersHeight(std::size_t servers) {
     return Ring::minimumHeight(servers) + 2 * kRegionMargin;
 }
@@ -275,10 +280,7 @@ std::vector<LegendEntry> serversLegend(const DiagramInput& input) {
 void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const ElectionScene scene = input.scene();
     const Partitions partitions = partitionsOf(scene);
-    std::vector<ServerKey> ids;
-    for (const auto& [key, server] : scene.servers)
-        ids.push_back(key);
-    const Ring ring(area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin), ids);
+    const Ring ring(area.adjusted(kRegionMargin, kRegionMargin, -kRegionMargin, -kRegionMargin), scene);
 
     LabelSpace space(area);
     const std::vector<ShownMessage> messages = shownMessages(input, scene);
@@ -286,6 +288,13 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     drawSupportLinks(canvas, input, scene, ring, messages);
     for (const auto& [key, server] : scene.servers)
         space.occupy(ring.bounds(key));
+
+    // The panels have the zxids, and all but the chart have the epochs.
+    constexpr double kWidestValue = 120;
+    zk::lesson::Drawing drawing{.parts = {zk::lesson::Part::Values}};
+    if (input.showsChart) drawing.parts.insert(zk::lesson::Part::Epochs);
+    if (!input.lesson) drawServerValues(canvas, input, scene, drawing, ring, kWidestValue, space);
+
     const auto write = input.step != nullptr ? input.replay->write : std::nullopt;
     const auto client = write && scene.servers.contains(write->server)
                             ? placeWritingClient(scene, write->server, input.step->leader, ring, space)

@@ -10,8 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
-#include <tuple>
 #include <vector>
 
 namespace viv {
@@ -212,6 +210,9 @@ QString VoteTable::title(Column column) const {
     if (ProtocolText::isPolled(scene_)) return {};
     if (!input_.lesson) return VoteText::tr("Reason");
 
+    const auto hasReason = [this](const auto& each) { return !shownReason(each.first).brief.isEmpty(); };
+    if (std::ranges::none_of(scene_.servers, hasReason)) return {};
+
     const bool electing =
         std::ranges::any_of(scene_.servers, [](const auto& each) { return isElecting(each.second); });
     const QString whole = electing || scene_.running().empty() ? VoteText::tr("Reason for change")
@@ -357,17 +358,11 @@ void VoteTable::drawRow(ServerKey key, double top, bool selected) const {
     canvas_.describe(shownReason(key).sentence);
 }
 
-// Returns the colours of a tally's bar. A voter that supports another candidate has that one's colour, unless
-// it has lost that leader.
-std::map<ServerKey, Hue> huesOfTally(const ElectionScene& scene, const ProtocolText::Tally& tally) {
-    std::map<ServerKey, Hue> hues;
-    for (const ServerKey key : scene.running()) {
-        const auto supported = supportedBy(scene, key);
-        const bool isRival = supported && supported != tally.candidate &&
-                             (supported == key || voteWarning(scene, key, scene.servers.at(key)).isEmpty());
-        if (tally.votes.contains(key) || isRival) hues[key] = supportedHueOf(scene, key);
-    }
-    return hues;
+// Draws a bar that counts only the votes for the tally's candidate.
+double drawTallyBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
+                    const ProtocolText::Tally& tally, const QRectF& bar) {
+    const Hue hue = tally.votes.empty() ? Hue::Quiet : ownHueOf(scene, tally.candidate);
+    return drawQuorumBar(canvas, scene, share, tally.votes, hue, bar);
 }
 
 // Draws one bar for each voting group, side by side.
@@ -386,8 +381,7 @@ void drawGroupBars(Canvas& canvas, const ElectionScene& scene, const ProtocolTex
         const QRectF name = canvas.text(width >= 150 ? VoteText::tr("Group %1").arg(id) : id, kQuietText,
                                         {left, area.center().y()});
         const double room = std::clamp(width - name.width() - 16, 4.0, 160.0);
-        drawQuorumBar(canvas, scene, share, tally.votes, huesOfTally(scene, tally),
-                      {name.right() + 6, area.center().y() - 6, room, 12});
+        drawTallyBar(canvas, scene, share, tally, {name.right() + 6, area.center().y() - 6, room, 12});
         left += width;
     }
 }
@@ -402,8 +396,7 @@ void drawLargeTally(Canvas& canvas, const ElectionScene& scene, const ProtocolTe
     const QRectF bar(left, area.top() + 34, area.right() - left, 24);
     canvas.text(text, {}, {area.left() + kVoteIndent, bar.center().y()});
     canvas.describe(text);
-    const double mark = drawQuorumBar(canvas, scene, scene.shares(tally.votes).front(), tally.votes,
-                                      huesOfTally(scene, tally), bar);
+    const double mark = drawTallyBar(canvas, scene, scene.shares(tally.votes).front(), tally, bar);
     drawQuorumLabel(canvas, scene, mark, area);
 }
 
@@ -433,31 +426,25 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
     const double width =
         std::min({44.0 * scene.voters(), area.width() * 0.34, right.left() - left.right() - 20});
     if (width > 0)
-        drawQuorumBar(canvas, scene, shares.front(), tally.votes, huesOfTally(scene, tally),
-                      {right.left() - 8 - width, middle - 7, width, 14});
+        drawTallyBar(canvas, scene, shares.front(), tally, {right.left() - 8 - width, middle - 7, width, 14});
 }
 
 } // namespace
 
 double drawQuorumBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
-                     const std::set<ServerKey>& counted, const std::map<ServerKey, Hue>& hues,
-                     const QRectF& bar) {
+                     const std::set<ServerKey>& counted, Hue hue, const QRectF& bar) {
     std::vector<ServerKey> voters;
     for (const auto& [key, server] : scene.servers)
         if (!server.observer && server.group == share.group) voters.push_back(key);
-    const auto tintOf = [&hues](ServerKey key) {
-        return hues.contains(key) ? Tint{hues.at(key)} : Tint{Hue::Quiet, 14};
-    };
-    std::ranges::stable_sort(voters, {}, [&](ServerKey key) {
-        return std::tuple(!counted.contains(key), !hues.contains(key), tintOf(key).hue);
-    });
+    std::ranges::stable_partition(voters, [&](ServerKey key) { return counted.contains(key); });
 
     const double step = bar.width() / double(share.all), gap = std::min(5.0, step / 3);
     double left = bar.left();
     for (const ServerKey key : voters) {
         const double width = step * double(scene.votesInGroups() ? scene.servers.at(key).weight : 1);
         if (width <= 0) continue;
-        canvas.box({left, bar.top(), width - gap, bar.height()}, tintOf(key), {}, 4);
+        canvas.box({left, bar.top(), width - gap, bar.height()},
+                   counted.contains(key) ? Tint{hue} : Tint{Hue::Quiet, 14}, {}, 4);
         left += width;
     }
 

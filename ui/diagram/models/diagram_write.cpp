@@ -8,7 +8,9 @@
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <map>
+#include <cstddef>
+#include <set>
+#include <vector>
 
 namespace viv {
 
@@ -25,43 +27,52 @@ QString writeEntryText(zk::Zxid zxid, bool committed) {
         .arg(zxidText(zxid));
 }
 
-// Returns at most `count` entries that precede the write in a server's log.
-std::vector<zk::ensemble::LogEntry> entriesBeforeWrite(const SceneServer& server,
-                                                       std::optional<zk::Zxid> write, std::size_t count) {
-    std::vector<zk::ensemble::LogEntry> entries;
-    for (const zk::ensemble::LogEntry& entry : server.log.entries)
-        if (!write || entry.zxid < *write) entries.push_back(entry);
-    entries.erase(entries.begin(), entries.end() - std::ptrdiff_t(std::min(count, entries.size())));
-    return entries;
+// Returns the zxids of the columns before the write, which are the last ones in the leader's log. Under load
+// there are none, because the sampled logs would differ although the true ones are equal.
+std::vector<zk::Zxid> zxidsBeforeWrite(const ElectionScene& scene, const ReplayStep& step) {
+    const auto leader = scene.servers.find(step.leader);
+    const auto isSampled = [](const auto& each) { return each.second.isSampled; };
+    std::vector<zk::Zxid> zxids;
+    if (leader == scene.servers.end() || std::ranges::any_of(scene.servers, isSampled)) return zxids;
+
+    for (const zk::ensemble::LogEntry& entry : leader->second.log.entries)
+        if (!step.progress.zxid || entry.zxid < *step.progress.zxid) zxids.push_back(entry.zxid);
+    return zxids;
 }
 
-void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene,
-                  const ReplayStep::Progress& progress, Hue hue, const QRectF& row) {
+void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene, const ReplayStep& step,
+                  const QRectF& row) {
     const SceneServer& server = scene.servers.at(key);
+    const ReplayStep::Progress& progress = step.progress;
+    const Hue hue = ownHueOf(scene, step.leader);
     const QString name = nameOf(scene, key);
     canvas.begin(FrameItem::Role::Entry, QStringLiteral("write:%1").arg(name)).server = key;
     canvas.text(name, {.bold = true}, {row.left() + 4, row.center().y()});
 
-    const zk::Zxid zxid = progress.zxid.value_or(server.zxid.value_or(zk::Zxid()));
+    const std::vector<zk::Zxid> columns = zxidsBeforeWrite(scene, step);
+    const zk::Zxid zxid = progress.zxid.value_or(columns.empty() ? zk::Zxid() : columns.back());
     const double ownWidth = widthOfText(writeEntryText(zxid, false), {}) + 2 * kWriteCellPadding;
     const QRectF own(row.right() - ownWidth, row.top(), ownWidth, row.height());
     const double room = own.left() - row.left() - kWriteIdWidth;
-    const double widest = std::max(widthOfText(zxidText(zxid), {}), widthOfText(zxidText(server.zxid), {}));
-    const int count = std::clamp(int(room / (widest + kWriteCellPadding + kWriteCellGap)), 0, 2);
+    const double pitch = widthOfText(zxidText(zxid), {}) + kWriteCellPadding + kWriteCellGap;
+    const auto count = std::min(std::size_t(std::clamp(int(room / pitch), 0, 2)), columns.size());
 
-    QRectF cell(row.left() + kWriteIdWidth, row.top(), room / std::max(count, 1) - kWriteCellGap,
-                row.height());
-    for (const zk::ensemble::LogEntry& earlier :
-         entriesBeforeWrite(server, progress.zxid, std::size_t(count))) {
+    const double width = room / double(std::max<std::size_t>(count, 1));
+    for (std::size_t column = 0; column < count; ++column) {
+        const auto earlier = std::ranges::find(server.log.entries, columns[columns.size() - count + column],
+                                               &zk::ensemble::LogEntry::zxid);
+        if (earlier == server.log.entries.end()) continue;
+
         // Within the write's own epoch, a busy lab does not report each commit.
+        const QRectF cell(row.left() + kWriteIdWidth + width * double(column), row.top(),
+                          width - kWriteCellGap, row.height());
         const bool isLeftOver =
-            !earlier.committed && (earlier.zxid.epoch() < zxid.epoch() || server.phase == Phase::Election);
-        if (isLeftOver || awaitsQuorum(scene, earlier.zxid))
+            !earlier->committed && (earlier->zxid.epoch() < zxid.epoch() || server.phase == Phase::Election);
+        if (isLeftOver || awaitsQuorum(scene, earlier->zxid))
             canvas.box(cell, {Hue::Ground}, {{hue}, 2, Stroke::Dash::Dashed}, 6);
         else
             canvas.box(cell, {Hue::Raised}, {{Hue::Quiet, 45}}, 6);
-        canvas.text(zxidText(earlier.zxid), kQuietText, cell.center(), Qt::AlignCenter);
-        cell.translate(cell.width() + kWriteCellGap, 0);
+        canvas.text(zxidText(earlier->zxid), kQuietText, cell.center(), Qt::AlignCenter);
     }
 
     const bool committed = std::ranges::count(progress.committed, key) > 0;
@@ -84,21 +95,18 @@ void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const double pitch = std::min(56.0, (area.height() - kPanelHeadingHeight - kWriteBarHeight) / rows);
     QRectF row(area.left(), area.top() + kPanelHeadingHeight, area.width(), pitch * 0.84);
     for (const auto& [key, server] : scene.servers) {
-        drawWriteRow(canvas, key, scene, progress, hue, row);
+        drawWriteRow(canvas, key, scene, *input.step, row);
         row.translate(0, pitch);
     }
     if (scene.voters() < 2 || scene.votesInGroups()) return;
 
     const std::set<ServerKey> acknowledged(progress.acknowledged.begin(), progress.acknowledged.end());
-    std::map<ServerKey, Hue> hues;
-    for (const ServerKey key : acknowledged)
-        hues[key] = hue;
     const zk::ensemble::VoteShare share = scene.shares(acknowledged).front();
     const QRectF bar(area.left() + area.width() * 0.45, row.top() + 34, area.width() * 0.55, 24);
     canvas.begin(FrameItem::Role::Label, QStringLiteral("acknowledged"));
     canvas.text(WritePanelText::tr("Acknowledged: %1").arg(share.votes), {},
                 {area.left() + 4, bar.center().y()});
-    drawQuorumLabel(canvas, scene, drawQuorumBar(canvas, scene, share, acknowledged, hues, bar), row);
+    drawQuorumLabel(canvas, scene, drawQuorumBar(canvas, scene, share, acknowledged, hue, bar), row);
 }
 
 } // namespace viv

@@ -3,7 +3,6 @@
 
 #include "base/time.h"
 #include "lesson/clients.h"
-#include "lesson/values.h"
 
 #include <optional>
 #include <vector>
@@ -20,7 +19,6 @@ struct OverviewInput {
     };
 
     zk::lesson::Drawing drawing{};
-    std::vector<zk::lesson::LoggedWrite> writes{};
     std::optional<Step> step{}; // This is empty for a set-up and during an experiment, when nothing travels.
 };
 

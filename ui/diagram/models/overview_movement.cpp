@@ -2,6 +2,7 @@
 
 #include "shell/grammar.h"
 #include "ui/bridge/text.h"
+#include "ui/diagram/models/diagram_values.h"
 #include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
@@ -23,10 +24,6 @@ class MovementText {
 };
 
 constexpr double kHalfway = 0.5; // A message that does not arrive during the step stops here.
-
-QString shortZnodeName(const std::string& path) {
-    return path == "/" ? QStringLiteral("/") : fromUtf8(path).section(u'/', -1);
-}
 
 QString requestText(const zk::shell::Command& command) {
     using zk::shell::Verb;
@@ -59,8 +56,13 @@ TravellingMessages responsesOf(const OverviewInput::Step& step) {
     const auto& notifications = step.clientsAtEnd.notifications;
     for (const zk::lesson::SceneClient& client : step.clientsAtEnd.clients) {
         if (client.state != zk::lesson::SceneClient::State::Connected) continue;
-        TravellingMessage response{
-            client.server, 0, client.name, MovementText::tr("OK"), fromUtf8(client.response), Hue::Text, 1};
+        TravellingMessage response{client.server,
+                                   0,
+                                   client.name,
+                                   MovementText::tr("OK"),
+                                   MovementText::tr("The request has succeeded."),
+                                   Hue::Text,
+                                   1};
 
         const auto request = std::ranges::find(step.requests.rbegin(), step.requests.rend(), client.name,
                                                &zk::lesson::Action::ByClient::client);
@@ -75,6 +77,7 @@ TravellingMessages responsesOf(const OverviewInput::Step& step) {
             continue;
         } else if (client.failed) {
             response.text = MovementText::tr("Failed");
+            response.explanation = fromUtf8(client.response);
             response.hue = Hue::Crashed;
         } else if (reads) {
             const std::string value = client.response.substr(0, client.response.find('\n'));
@@ -83,23 +86,6 @@ TravellingMessages responsesOf(const OverviewInput::Step& step) {
         responses.push_back(response);
     }
     return responses;
-}
-
-// Returns a plain word for a message. A proposal or a DIFF is labelled with the write that it carries.
-QString plainMessageText(const zk::trace::Event& sending,
-                         const std::vector<zk::lesson::LoggedWrite>& writes) {
-    using zk::jute::PacketType;
-    if (const auto* const vote = sending.as<zk::trace::VoteSent>())
-        return MovementText::tr("Vote: %1").arg(vote->vote.leader);
-
-    const auto& packet = std::get<zk::trace::PacketSent>(sending.what);
-    const auto write = std::ranges::find(writes, packet.zxid, &zk::lesson::LoggedWrite::zxid);
-    const bool carriesWrite = packet.type == PacketType::Proposal || packet.type == PacketType::Diff;
-    if (carriesWrite && write != writes.end()) return writeText(*write);
-    if (packet.type == PacketType::Ack) return MovementText::tr("Stored");
-    if (packet.type == PacketType::Commit) return MovementText::tr("Commit");
-    if (packet.type == PacketType::Trunc) return MovementText::tr("Discard");
-    return fromUtf8(messageName(sending));
 }
 
 // Returns, for each link, the latest of the messages that the step names. Of the votes, it returns for each
@@ -122,8 +108,8 @@ TravellingMessages serverMessagesOf(const DiagramInput& input, const OverviewInp
         const TravellingMessage drawn{message.from,
                                       message.to,
                                       {},
-                                      plainMessageText(sending, input.overview.writes),
-                                      messageLabel(sending),
+                                      plainMessageText(input.recording, sending),
+                                      describeMessage(sending).whole,
                                       messageHue(sending),
                                       message.received <= step.until ? 1 : kHalfway};
         const auto* const vote = sending.as<zk::trace::VoteSent>();
@@ -143,6 +129,7 @@ TravellingMessages serverMessagesOf(const DiagramInput& input, const OverviewInp
 TravellingMessages heartbeatsOf(const DiagramInput& input, double way) {
     using zk::lesson::Part;
     const QString text = MovementText::tr("Heartbeat");
+    const QString meaning = ProtocolText::tr("This heartbeat shows that the sender is alive.");
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
     TravellingMessages heartbeats;
     for (const auto& [key, server] : scene.servers) {
@@ -150,28 +137,61 @@ TravellingMessages heartbeatsOf(const DiagramInput& input, double way) {
         const Sid leader = server.vote->leader, sid = scene.idOf(key).value();
         const bool isServed = server.phase == Phase::Broadcast && leader != sid &&
                               scene.servers.at(leader).isUp() && scene.joined(leader, key);
-        if (isServed) heartbeats.push_back({leader, sid, {}, text, {}, hueOfCandidate(leader), way});
+        if (isServed) heartbeats.push_back({leader, sid, {}, text, meaning, hueOfCandidate(leader), way});
     }
 
     for (const zk::lesson::SceneClient& client : input.clients.clients) {
         const bool sends = client.state == zk::lesson::SceneClient::State::Connected && !client.paused;
         if (sends && input.overview.drawing.has(Part::Sessions))
-            heartbeats.push_back({0, client.server, client.name, text, {}, Hue::Quiet, way});
+            heartbeats.push_back({0, client.server, client.name, text, meaning, Hue::Quiet, way});
     }
     return heartbeats;
 }
 
 } // namespace
 
-QString writeText(const zk::lesson::LoggedWrite& write) {
-    constexpr qsizetype kLongestValue = 40;
-    QString name = shortZnodeName(write.path);
-    if (!write.value) return MovementText::tr("Delete %1").arg(name);
-    if (write.value->empty()) return name;
-    return QStringLiteral("%1 = %2").arg(name, fromUtf8(*write.value).left(kLongestValue).simplified());
+QString plainMessageText(const Recording& recording, const zk::trace::Event& sending) {
+    using zk::jute::PacketType;
+    const auto* const packet = sending.as<zk::trace::PacketSent>();
+    if (packet == nullptr) return messageLabel(sending);
+
+    const auto& writes = recording.values().writes;
+    const auto write =
+        std::ranges::find(writes.rbegin(), writes.rend(), packet->zxid, &zk::ensemble::LoggedWrite::zxid);
+    const bool carriesWrite = packet->type == PacketType::Proposal || packet->type == PacketType::Diff;
+    if (carriesWrite && write != writes.rend()) return writeText(*write);
+    if (packet->type == PacketType::Ack) return MovementText::tr("Stored");
+    if (packet->type == PacketType::Commit) return MovementText::tr("Commit");
+    if (packet->type == PacketType::Trunc) return MovementText::tr("Discard");
+    return fromUtf8(messageName(sending));
+}
+
+// Returns the request or the response of a replayed write, if its step has one.
+static TravellingMessages messagesOfWritingClient(const DiagramInput& input) {
+    const Recording::Write& write = input.replay->write.value();
+    const double way = input.reducedMotion ? 1 : input.stepProgress.value_or(1);
+    if (input.step->kind == ReplayStep::Kind::Responded) {
+        const bool succeeded = write.outcome == Recording::Write::Outcome::Succeeded;
+        return {{write.server,
+                 0,
+                 std::string(),
+                 succeeded ? MovementText::tr("OK") : MovementText::tr("Failed"),
+                 {},
+                 succeeded ? Hue::Text : Hue::Crashed,
+                 way}};
+    }
+    if (input.step->kind != ReplayStep::Kind::Requested) return {};
+
+    const auto& writes = input.recording.values().writes;
+    const auto own = std::ranges::find_if(writes, [&](const zk::ensemble::LoggedWrite& each) {
+        return each.zxid == input.step->progress.zxid;
+    });
+    const QString text = own != writes.end() ? writeText(*own) : MovementText::tr("Write");
+    return {{0, write.server, std::string(), text, {}, Hue::Text, way}};
 }
 
 OverviewMovement movementOf(const DiagramInput& input) {
+    if (input.step != nullptr && input.replay->write) return {input.moment, messagesOfWritingClient(input)};
     if (!input.overview.step) return {input.moment};
     const OverviewInput::Step& step = *input.overview.step;
     const std::chrono::duration<double> length = step.until - input.since;

@@ -28,7 +28,7 @@ struct OverviewMovement {
 };
 
 OverviewMovement movementOf(const DiagramInput& input);
-// Returns the text of a write, such as "x = 8".
-QString writeText(const zk::lesson::LoggedWrite& write);
+// Returns a plain word for a message. A proposal or a DIFF is labelled with the write that it carries.
+QString plainMessageText(const Recording& recording, const zk::trace::Event& sending);
 
 } // namespace viv

@@ -14,12 +14,12 @@ namespace {
 
 constexpr int kLargestDisc = 56, kSmallestDisc = 32;
 
-// Returns evenly spaced points on a unit circle, clockwise from the top.
-QPolygonF pointsOnCircle(std::size_t count) {
+// Returns evenly spaced points on a unit circle, clockwise from `turn` degrees after the top.
+QPolygonF pointsOnCircle(std::size_t count, double turn) {
     if (count == 2) return QPolygonF() << QPointF(-1, 0) << QPointF(1, 0);
     QPolygonF points;
     for (std::size_t each = 0; each < count; ++each) {
-        const double angle = 2 * std::numbers::pi * double(each) / double(count);
+        const double angle = 2 * std::numbers::pi * (double(each) / double(count) + turn / 360);
         points << QPointF(std::sin(angle), -std::cos(angle));
     }
     return points;
@@ -27,10 +27,14 @@ QPolygonF pointsOnCircle(std::size_t count) {
 
 } // namespace
 
-Ring::Ring(const QRectF& area, const std::vector<ServerKey>& servers) : centre_(area.center()) {
+Ring::Ring(const QRectF& area, const ElectionScene& scene, double turn) : centre_(area.center()) {
+    std::vector<ServerKey> servers;
+    for (const auto& [key, server] : scene.servers)
+        servers.push_back(key);
+
     for (int radius = kLargestDisc; radius >= kSmallestDisc; --radius) {
         radius_ = radius;
-        if (arrange(area, servers)) return;
+        if (arrange(area, servers, turn)) return;
     }
 }
 
@@ -39,11 +43,11 @@ double Ring::minimumHeight(std::size_t servers) {
 }
 
 // Places the servers. Returns true if there is room for an arrow between neighbours.
-bool Ring::arrange(const QRectF& area, const std::vector<ServerKey>& servers) {
+bool Ring::arrange(const QRectF& area, const std::vector<ServerKey>& servers, double turn) {
     const QRectF badge = voteBadgeOf({-radius_, -radius_, 2 * radius_, 2 * radius_});
     const double margin = radius_ + kTimerMargin, side = std::max(margin, badge.right());
     const QRectF room = area.adjusted(side, margin, -side, -std::max(margin, badge.bottom()));
-    const QPolygonF points = pointsOnCircle(servers.size());
+    const QPolygonF points = pointsOnCircle(servers.size(), turn);
     const QRectF extent = points.boundingRect();
     const double scaleX =
         extent.width() > 0.01 ? std::min(room.width(), 1.7 * room.height()) / extent.width() : 0;

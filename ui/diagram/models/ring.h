@@ -3,7 +3,7 @@
 // are in units (see frame.h).
 #pragma once
 
-#include "ensemble/server_key.h"
+#include "ensemble/election_scene.h"
 
 #include <QLineF>
 #include <QRectF>
@@ -13,15 +13,16 @@
 
 namespace viv {
 
+using zk::ensemble::ElectionScene;
 using zk::ensemble::ServerKey;
 
 class Ring {
   public:
     static constexpr double kTimerMargin = 8; // The room around a disc for a timer's ring.
 
-    // Each server is a disc. The first is at the top, and the others follow clockwise. They do not overlap if
-    // the area is at least minimumHeight() high and wide.
-    Ring(const QRectF& area, const std::vector<ServerKey>& servers);
+    // Each server is a disc. The first is `turn` degrees clockwise from the top, and the others follow
+    // clockwise. They do not overlap if the area is at least minimumHeight() high and wide.
+    Ring(const QRectF& area, const ElectionScene& scene, double turn = 0);
     static double minimumHeight(std::size_t servers);
 
     // These functions require one of the ring's servers. body() returns its disc, badge() the place of its
@@ -37,7 +38,7 @@ class Ring {
     QLineF route(ServerKey from, ServerKey to) const;
 
   private:
-    bool arrange(const QRectF& area, const std::vector<ServerKey>& servers);
+    bool arrange(const QRectF& area, const std::vector<ServerKey>& servers, double turn);
     QPointF edge(ServerKey key, ServerKey towards, bool avoidsBadge) const;
 
     double radius_ = 0;

@@ -6,6 +6,8 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <cstdint>
+#include <vector>
 
 namespace viv {
 
@@ -23,16 +25,17 @@ bool leadsOrIsStandalone(const SceneServer& server) {
     return server.state == ServerState::Leading || server.state == ServerState::Standalone;
 }
 
-// A poll does not return a follower's leader. It is known only if just one of the visible leaders is recent
-// enough for the follower's zxid.
-std::optional<ServerKey> leaderOfPolled(const ElectionScene& scene, const SceneServer& follower) {
-    std::optional<ServerKey> leader;
+std::optional<ServerKey> polledLeaderInScene(const ElectionScene& scene, const SceneServer& learner) {
+    std::vector<ServerKey> leaders;
+    std::vector<std::int64_t> epochs;
     for (const auto& [key, server] : scene.servers) {
-        if (server.state != ServerState::Leading || server.epoch < follower.epoch) continue;
-        if (leader) return {};
-        leader = key;
+        if (server.state != ServerState::Leading) continue;
+        leaders.push_back(key);
+        epochs.push_back(server.epoch);
     }
-    return leader;
+
+    const auto index = zk::ensemble::leaderOfPolled(learner.epoch, epochs);
+    return index ? std::optional(leaders[*index]) : std::nullopt;
 }
 
 // Returns the largest style, up to the given one, in which the text fits the width.
@@ -54,7 +57,7 @@ std::optional<ServerKey> supportedBy(const ElectionScene& scene, ServerKey key) 
 
     const bool isLooking = server.state == ServerState::Looking;
     if (isLooking && !hasVoteBadge(server)) return {};
-    if (server.inferred) return leaderOfPolled(scene, server);
+    if (server.inferred) return polledLeaderInScene(scene, server);
     if (!server.vote || server.vote->leader < 0) return {};
     return server.vote->leader;
 }

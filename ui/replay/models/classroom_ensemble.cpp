@@ -3,6 +3,7 @@
 #include "trace/handover.h"
 #include "ui/bridge/text.h"
 #include "ui/replay/models/polled_servers.h"
+#include "ui/replay/models/value_source.h"
 #include "ui/replay/models/write_client.h"
 
 #include <algorithm>
@@ -55,6 +56,7 @@ ClassroomEnsemble::ClassroomEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk:
     begin(ensemble.view(), simulated_ ? Instant() : LiveEnsemble::now());
 
     connect(&ensemble, &LiveEnsemble::told, &recording_, &Recording::recordEvents);
+    values_ = std::make_unique<ValueSource>(ensemble, recording_);
     connect(&ensemble, &LiveEnsemble::viewChanged, this, &ClassroomEnsemble::followView);
     connect(&ensemble, &LiveEnsemble::missed, this, &ClassroomEnsemble::onMissed);
     connect(&ensemble, &LiveEnsemble::refused, this, &ClassroomEnsemble::actionFailed);
@@ -195,7 +197,11 @@ void ClassroomEnsemble::sample() {
     else if (!transactions_)
         transactions_ = ensemble_->listenToTransactions();
 
-    if (std::exchange(sampled_, zxids) != zxids) recording_.sample(ensemble_->view().servers, viewed_);
+    if (std::exchange(sampled_, zxids) != zxids) {
+        recording_.sample(ensemble_->view().servers, viewed_);
+        if (labSession_ && (isOnScreen_ || !recording_.values().writes.empty()))
+            values_->readLab(*labSession_);
+    }
     // An election without a result ends, and a write stalls, only when enough time has passed.
     if (isOnScreen_ && std::ranges::any_of(recording_.replays(), &Replay::inProgress))
         recording_.extendTo(viewed_);
@@ -254,6 +260,7 @@ void ClassroomEnsemble::setOnScreen(bool watched) {
     if (polled_) return polled_->setPolling(watched);
     if (simulated_ || !ensemble_) return;
     isOnScreen_ = watched;
+    if (watched && labSession_) values_->readLab(*labSession_);
     ensemble_->look();
     sample();
     recording_.extendTo(viewed_);
@@ -274,6 +281,7 @@ void ClassroomEnsemble::runTo(Instant until) {
 void ClassroomEnsemble::catchUp(Instant until, const std::vector<Recording::Link>& links,
                                 std::function<void()> done) {
     if (!ensemble_) return;
+    values_->readSimulation();
     ensemble_->runTo(until, whileAlive([this, until, links, done = std::move(done)] {
                          if (!isDrivenExternally_) return; // The user has left the lesson in the meantime.
                          for (const Recording::Link& link : links)

@@ -29,6 +29,7 @@ class MonitorService;
 namespace viv {
 
 class PolledServers;
+class ValueSource;
 class WriteClient;
 
 class ClassroomEnsemble : public QObject {
@@ -96,7 +97,7 @@ class ClassroomEnsemble : public QObject {
     void healAll();
     // Cuts the links between these servers and the others.
     void partition(const std::set<Sid>& side);
-    // Creates a znode through this server, and records the write for a replay.
+    // Increases the number in /x through this server, and records the write for a replay.
     void writeAt(Sid sid);
     // Works like writeAt(), but creates a sequential "/znode-". If `preferred` is not a running server, the
     // write uses the leader or another server.
@@ -169,7 +170,8 @@ class ClassroomEnsemble : public QObject {
     Recording recording_;
     Playback playback_;
     std::unique_ptr<PolledServers> polled_;
-    zk::ensemble::Links cuts_; // The cut links of a live ensemble at the end of the recording.
+    std::unique_ptr<ValueSource> values_; // This is null if there are no servers to act on.
+    zk::ensemble::Links cuts_;            // The cut links of a live ensemble at the end of the recording.
     QPointer<Session> labSession_;
     std::vector<std::unique_ptr<WriteClient>> writers_;
     std::set<Sid> electingSide_;      // This side of a partition gets a write when it has a leader.

@@ -49,9 +49,10 @@ WriteClient* ClassroomEnsemble::openWriter(Sid sid) {
     if (labSession_) options.identities = labSession_->options().identities;
     if (!simulated_) transactions_.reset(); // Otherwise the events of the write would arrive twice.
 
-    WriteClient* const writer =
-        writers_.emplace_back(std::make_unique<WriteClient>(*ensemble_, *dialer_, options, sid, recording_))
-            .get();
+    WriteClient* const writer = writers_
+                                    .emplace_back(std::make_unique<WriteClient>(*ensemble_, *dialer_, options,
+                                                                                sid, recording_, *values_))
+                                    .get();
     connect(writer, &WriteClient::prepared, this, [this] {
         ensemble_->look();
         sample(); // The replay starts with the current zxids.

@@ -64,7 +64,7 @@ QString ProtocolText::of(const zk::trace::Vote& vote) {
 }
 
 static ProtocolText::Reason plainReason(const QString& brief, const QString& sentence) {
-    return {brief, brief, {}, sentence, sentence};
+    return {brief, brief, {}, sentence};
 }
 
 ProtocolText::Reason ProtocolText::compare(const zk::trace::Vote& winner, const zk::trace::Vote& loser,
@@ -80,27 +80,24 @@ ProtocolText::Reason ProtocolText::compare(const zk::trace::Vote& winner, const 
     const auto larger = [&](const QString& brief, const QString& high, const QString& low,
                             const QString& detail, const QString& sentence, const QString& caption) {
         return Reason{brief, tr("%1: %2 > %3").arg(brief, high, low), detail, sentence.arg(first, second),
-                      caption.arg(first, second, high, low)};
+                      caption.arg(second, high, low)};
     };
     switch (decidingFieldOf(winner, other)) {
     case DecidingField::Epoch:
         return larger(tr("larger epoch"), QString::number(winner.peerEpoch), QString::number(other.peerEpoch),
                       tr("zxids do not matter"), tr("Server %1 beats server %2: larger epoch."),
-                      tr("Server %1 has a larger epoch than server %2: %3 > %4. The epoch counts first."));
+                      tr("Its epoch is larger than server %1's: %2 > %3."));
     case DecidingField::Zxid:
-        return larger(
-            tr("larger zxid"), zxidText(winner.zxid), zxidText(other.zxid),
-            polls ? QString() : tr("same epoch"),
-            polls ? tr("Server %1 beats server %2: larger zxid.")
-                  : tr("Server %1 beats server %2: same epoch, larger zxid."),
-            tr("Server %1 has a larger zxid than server %2: %3 > %4. The zxid counts before the ID."));
+        return larger(tr("larger zxid"), zxidText(winner.zxid), zxidText(other.zxid),
+                      polls ? QString() : tr("same epoch"),
+                      polls ? tr("Server %1 beats server %2: larger zxid.")
+                            : tr("Server %1 beats server %2: same epoch, larger zxid."),
+                      tr("Its zxid is larger than server %1's: %2 > %3."));
     case DecidingField::Id:
-        return larger(
-            tr("larger ID"), first, second, polls ? tr("same zxid") : tr("same epoch and zxid"),
-            polls ? tr("Server %1 beats server %2: same zxid, larger ID.")
-                  : tr("Server %1 beats server %2: same epoch and zxid, larger ID."),
-            polls ? tr("Servers %1 and %2 have the same zxid, so the larger ID wins: %3 > %4.")
-                  : tr("Servers %1 and %2 have the same epoch and zxid, so the larger ID wins: %3 > %4."));
+        return larger(tr("larger ID"), first, second, polls ? tr("same zxid") : tr("same epoch and zxid"),
+                      polls ? tr("Server %1 beats server %2: same zxid, larger ID.")
+                            : tr("Server %1 beats server %2: same epoch and zxid, larger ID."),
+                      tr("Its ID is larger than server %1's: %2 > %3."));
     case DecidingField::None: break;
     }
     return {};
@@ -396,7 +393,7 @@ ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const Elect
                                  .arg(nameOf(scene, prediction.leader)))};
     case Prediction::Kind::HasLeader:
         return {tr("Leader: server %1").arg(nameOf(scene, prediction.leader)),
-                oldLeader.isEmpty() ? explainLeader(scene, prediction.leader) : oldLeader};
+                oldLeader.isEmpty() ? with(explainLeader(scene, prediction.leader)) : oldLeader};
     case Prediction::Kind::WillLead:
         return {(oldLeader.isEmpty() ? tr("Prediction: server %1 will lead") : tr("Next leader: server %1"))
                     .arg(nameOf(scene, prediction.leader)),

@@ -49,7 +49,7 @@ class ProtocolText {
         QString compared{}; // Adds the numbers that decided, such as "larger zxid: 1·3 > 1·2".
         QString detail{};   // A second line can add, for example, "same epoch".
         QString sentence{}; // The whole reason.
-        QString caption{};  // The whole reason with its numbers and its rule.
+        QString caption{};  // Why the winner of a comparison wins, with the numbers.
     };
     // Explains why `winner` beats `loser`. All texts are empty if it does not. `polls` is as in SceneServer.
     static Reason compare(const zk::trace::Vote& winner, const zk::trace::Vote& loser, bool polls);

@@ -195,7 +195,7 @@ Recorded Recording::toRecorded(Instant until) const {
 }
 
 Recording::Contents Recording::contents(Instant until) const {
-    return {toRecorded(until), checkpoints_.front().scene, sceneAt(until), written_};
+    return {toRecorded(until), checkpoints_.front().scene, sceneAt(until), written_, values_};
 }
 
 void Recording::restore(Contents contents) {
@@ -208,6 +208,7 @@ void Recording::restore(Contents contents) {
     writes_ = std::move(contents.recorded.writes);
     cutWritesAfter(writes_, end_, Write::Outcome::ConnectionLost);
     written_ = std::move(contents.savedNotes);
+    values_ = std::move(contents.values);
     checkpoints_.assign(1, {std::move(contents.first)});
     discardFrom(Instant::min());
     indexAll();
@@ -338,6 +339,12 @@ void Recording::setWrite(const Write& write) {
     writes_.insert(std::ranges::upper_bound(writes_, write.at, {}, &Write::at), write);
     end_ = std::max(end_, write.at + write.took);
     invalidateReplays(end_);
+    Q_EMIT changed();
+}
+
+void Recording::setValues(Values values) {
+    if (values == values_) return;
+    values_ = std::move(values);
     Q_EMIT changed();
 }
 

@@ -9,6 +9,7 @@
 
 #include "ensemble/election_scene.h"
 #include "ensemble/ensemble.h"
+#include "ensemble/scriptable.h"
 #include "recording/elections.h"
 #include "recording/recorded.h"
 #include "ui/replay/models/event_axis.h"
@@ -69,11 +70,19 @@ class Recording : public QObject {
         std::size_t missing = 0; // The number of voters that are not polled. It is not saved.
     };
 
+    // The contents of the transactions, which the events lack. They are not saved.
+    struct Values {
+        std::vector<zk::ensemble::LoggedWrite> writes{}; // They are in zxid order.
+        bool areComplete = false;                        // True if the servers have logged no other writes.
+        bool operator==(const Values&) const = default;
+    };
+
     // A copy of a recording from which it can be continued.
     struct Contents {
         zk::recording::Recorded recorded{};
         ElectionScene first{}, last{};  // The scenes at the start and at the end.
         std::vector<Note> savedNotes{}; // The notes as last saved.
+        Values values{};
     };
 
     explicit Recording(QObject* parent = nullptr) : QObject(parent) {}
@@ -111,6 +120,7 @@ class Recording : public QObject {
     void setLink(const Link& link);
     // Adds a write, or replaces the one that has the same time.
     void setWrite(const Write& write);
+    void setValues(Values values);
     void setHandshake(Handshake handshake);
     void setCoverage(Coverage coverage) { coverage_ = coverage; }
     // Sets the servers whose IDs are unknown (see Recorded::unidentified). They remain set after begin().
@@ -138,6 +148,7 @@ class Recording : public QObject {
     const std::vector<Link>& links() const { return links_; } // Links and notes are in chronological order.
     const std::vector<Note>& notes() const { return notes_; }
     const std::vector<Write>& writes() const { return writes_; }
+    const Values& values() const { return values_; }
     const Coverage& coverage() const { return coverage_; }
     Handshake handshake() const { return elections_.handshake(); }
     // Returns, for each server, the indexes into events() of its state changes.
@@ -200,6 +211,7 @@ class Recording : public QObject {
     mutable std::optional<std::vector<Replay>> writeReplays_;
     // This is set if there is a split brain. It is valid while `writeReplays_` is set.
     mutable std::optional<std::vector<Replay>> abridgedElections_;
+    Values values_;
     Coverage coverage_;
     mutable std::vector<Note> written_; // The notes as last saved or loaded.
     bool isOver_ = false, keepsElections_ = false;

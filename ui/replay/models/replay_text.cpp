@@ -3,7 +3,7 @@
 #include "base/time_format.h"
 #include "ensemble/partition.h"
 #include "ui/bridge/text.h"
-#include "ui/replay/models/write_client.h"
+#include "ui/replay/models/value_source.h"
 
 #include <algorithm>
 #include <chrono>
@@ -19,12 +19,26 @@ namespace {
 
 using StepKind = ReplayStep::Kind;
 
+// Lists IDs in few words, such as "1 and 2" or "1–3, 5".
+QString briefServerList(const std::set<Sid>& servers) {
+    if (servers.size() < 3) return ProtocolText::list(servers);
+
+    QStringList ranges;
+    for (const Sid sid : servers) {
+        if (!servers.contains(sid - 1))
+            ranges += QString::number(sid);
+        else if (!servers.contains(sid + 1))
+            ranges.back() += u'\u2013' + QString::number(sid);
+    }
+    return listed(ranges);
+}
+
 // Returns `one` or `several`, with the IDs of the step's servers in place of its first placeholder.
 QString aboutServers(const ReplayStep& step, const QString& one, const QString& several) {
     std::set<Sid> servers;
     for (const auto& [sid, part] : step.servers)
         servers.insert(sid);
-    return (servers.size() == 1 ? one : several).arg(ProtocolText::list(servers));
+    return (servers.size() == 1 ? one : several).arg(briefServerList(servers));
 }
 
 const ReplayStep::Part& firstPartOf(const ReplayStep& step) {
@@ -51,10 +65,21 @@ QString faultTitle(const ReplayStep& step) {
     }
 }
 
+// Names the servers that have reported nothing, or returns an empty string.
+QString silentServersText(const ElectionScene& scene) {
+    std::set<Sid> silent;
+    for (const auto& [key, server] : scene.servers)
+        if (const auto sid = scene.idOf(key); sid && server.hasNoLog) silent.insert(*sid);
+    if (silent.empty()) return {};
+    return (silent.size() == 1 ? ReplayText::tr("Server %1 reported nothing.")
+                               : ReplayText::tr("Servers %1 reported nothing."))
+        .arg(briefServerList(silent));
+}
+
 QString runningVotersText(const ElectionScene& scene) {
-    if (QString unknown = ProtocolText::missingLogs(scene); !unknown.isEmpty()) return unknown;
+    if (QString unknown = silentServersText(scene); !unknown.isEmpty()) return unknown;
     if (scene.votesInGroups()) return {};
-    return ReplayText::tr("Running voters: %1 of %2. The quorum is %3.")
+    return ReplayText::tr("Running: %1 of %2. Quorum: %3.")
         .arg(scene.running().size())
         .arg(scene.voters())
         .arg(scene.needed());
@@ -68,12 +93,10 @@ ProtocolText::Caption linksCaption(const ReplayStep& step, const ElectionScene& 
                                       ? ReplayText::tr("Messages can pass between all servers again.")
                                       : ReplayText::tr("Messages on the marked links do not arrive.")};
 
-    QString quorum = ReplayText::tr("No side has a quorum, so no side can commit writes.");
+    QString quorum = ReplayText::tr("No side has a quorum, so writes stop.");
     for (const std::set<Sid>& side : partition.sides) {
         if (zk::ensemble::canFormQuorum(side, servers))
-            quorum = ReplayText::tr(
-                         "Only the side with servers %1 has a quorum, so only that side can commit writes.")
-                         .arg(ProtocolText::list(side));
+            quorum = ReplayText::tr("Only servers %1 have a quorum.").arg(briefServerList(side));
     }
     return {step.kind == StepKind::LinksCut
                 ? ReplayText::tr("The network splits into %1 sides").arg(partition.sides.size())
@@ -85,9 +108,7 @@ ProtocolText::Caption linksCaption(const ReplayStep& step, const ElectionScene& 
 QString deposedLeaderText(const ElectionScene& scene) {
     for (const auto& [sid, server] : scene.servers)
         if (ProtocolText::lacksQuorum(scene, sid))
-            return ReplayText::tr(
-                       "Server %1 is still LEADING. This is safe: no quorum follows it, so it cannot commit.")
-                .arg(nameOf(scene, sid));
+            return ReplayText::tr("Server %1 is still LEADING, but cannot commit.").arg(nameOf(scene, sid));
     return {};
 }
 
@@ -96,9 +117,7 @@ QString deposedLeaderText(const ElectionScene& scene) {
 QString nonMemberText(const ReplayStep& step, const ElectionScene& scene) {
     for (const auto& [key, server] : scene.servers)
         if (step.involves(key) && server.observer && server.state == ServerState::Following)
-            return ReplayText::tr("Server %1 is not a member. Before it is added or after it is removed, it "
-                                  "can follow but not vote.")
-                .arg(nameOf(scene, key));
+            return ReplayText::tr("Server %1 follows, but is not a member.").arg(nameOf(scene, key));
     return {};
 }
 
@@ -110,7 +129,8 @@ ProtocolText::Caption faultCaption(const ReplayStep& step, const ElectionScene& 
 
     QStringList details;
     for (const auto& [sid, part] : step.servers) {
-        if (part.was == ServerState::Leading) details += ReplayText::tr("Server %1 was the leader.").arg(sid);
+        if (part.was == ServerState::Leading && step.servers.size() == 1)
+            details += ReplayText::tr("Server %1 was the leader.").arg(sid);
     }
     details += runningVotersText(scene);
     return {faultTitle(step), oneAfterTheOther(details)};
@@ -139,17 +159,14 @@ ProtocolText::Caption lookingCaption(const ReplayStep& step, const ElectionScene
     if (part.was == ServerState::Leading)
         return {aboutServers(step, ReplayText::tr("Server %1 stops leading"),
                              ReplayText::tr("Servers %1 stop leading")),
-                part.isCutOff
-                    ? ReplayText::tr(
-                          "A leader resigns when it loses its quorum, because it can no longer commit.")
-                    : ReplayText::tr("It becomes LOOKING, and joins the next election.")};
+                part.isCutOff ? ReplayText::tr("A leader resigns when it loses its quorum.")
+                              : ReplayText::tr("It becomes LOOKING, and joins the next election.")};
 
-    QString detail = ReplayText::tr("A LOOKING server serves neither reads nor writes.");
+    QString detail = ReplayText::tr("LOOKING servers serve no clients.");
     // No earlier step shows the failure of a leader that has reported nothing.
     if (const auto leader = scene.servers.find(part.formerLeader);
         part.formerLeader != 0 && leader != scene.servers.end() && leader->second.hasNoLog)
-        detail =
-            oneAfterTheOther({ReplayText::tr("Server %1 was the leader.").arg(part.formerLeader), detail});
+        detail = ReplayText::tr("Server %1 was the leader.").arg(part.formerLeader);
     if (isStartOfServers(step))
         return {aboutServers(step, ReplayText::tr("Server %1 starts and looks for a leader"),
                              ReplayText::tr("Servers %1 start and look for a leader")),
@@ -171,17 +188,11 @@ ProtocolText::Caption firstVotesCaption(const ReplayStep& step, const ElectionSc
     const QString title = aboutServers(step, ReplayText::tr("Server %1 votes for itself"),
                                        ReplayText::tr("Servers %1 each vote for themselves"));
     for (const auto& [sid, part] : step.servers)
-        if (!scene.isVoter(sid))
-            return {title,
-                    ReplayText::tr("Server %1 is not a member yet, so its vote does not count.").arg(sid)};
+        if (!scene.isVoter(sid)) return {title, ReplayText::tr("Server %1 is not a member yet.").arg(sid)};
 
     if (roundOfStep(step) > 1)
-        return {title,
-                ReplayText::tr(
-                    "Each election advances the logical clock. This is round %1; older votes do not count.")
-                    .arg(roundOfStep(step))};
-    return {title, ReplayText::tr(
-                       "A vote has the candidate's epoch, zxid and ID, which are compared in this order.")};
+        return {title, ReplayText::tr("The logical clock advances to round %1.").arg(roundOfStep(step))};
+    return {title, ReplayText::tr("Votes compare epoch, zxid and then ID.")};
 }
 
 auto rankOfVote(const zk::trace::Vote& vote) {
@@ -204,16 +215,14 @@ ProtocolText::Caption voteChangeCaption(const ReplayStep& step, const ElectionSc
         if (!scene.servers.contains(sid)) continue;
         const ProtocolText::Reason own = ProtocolText::reasonOf(scene, sid);
         fields.insert(own.brief);
-        if (sid == best) reason = own.caption;
+        if (sid == best && !own.compared.isEmpty()) reason = ReplayText::tr("Reason: %1.").arg(own.compared);
     }
-    if (fields.size() > 1)
-        reason =
-            ReplayText::tr("Their reasons differ. The epoch counts first, then the zxid, and then the ID.");
+    if (fields.size() > 1) reason = ReplayText::tr("Their reasons differ.");
 
     if (candidates.size() != 1)
         return {aboutServers(step, {}, ReplayText::tr("Servers %1 change their votes")), reason};
-    return {aboutServers(step, ReplayText::tr("Server %1 changes its vote to server %2"),
-                         ReplayText::tr("Servers %1 change their votes to server %2"))
+    return {aboutServers(step, ReplayText::tr("Server %1 now votes for server %2"),
+                         ReplayText::tr("Servers %1 now vote for server %2"))
                 .arg(*candidates.begin()),
             reason};
 }
@@ -223,13 +232,12 @@ QString finalWaitText(const Replay& replay, const ReplayStep& step, const Electi
     const bool waitFollows = &step != &replay.steps.back() && (&step)[1].kind == StepKind::FinalWait;
     const ProtocolText::Tally tally = ProtocolText::talliesOf(scene).front();
     if (waitFollows || firstPartOf(step).polls || tally.elected || !scene.isMajority(tally.votes)) return {};
-    return ReplayText::tr("A quorum waits up to %1 for a better vote.")
-        .arg(ReplayText::stepDurationText(ElectionScene::kFinalizeWait));
+    return ReplayText::tr("A better vote may still arrive.");
 }
 
 // Compares the winner with the server that a class expects to win instead: the one with the largest ID.
 QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
-    if (QString unknown = ProtocolText::missingLogs(scene); !unknown.isEmpty()) return unknown;
+    if (QString unknown = silentServersText(scene); !unknown.isEmpty()) return unknown;
     if (scene.votesInGroups()) return {};
 
     QString why = ReplayText::tr("The winner needs %1 of %2 votes.").arg(scene.needed()).arg(scene.voters());
@@ -241,9 +249,7 @@ QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
         const QString lost =
             ProtocolText::compare(winner, {*sid, *rival.zxid, 0, rival.epoch}, rival.polls).caption;
         if (lost.isEmpty())
-            return ReplayText::tr(
-                       "Server %1 is a better candidate, but the quorum agreed before it was considered.")
-                .arg(*sid);
+            return ReplayText::tr("Server %1 is better, but was considered too late.").arg(*sid);
         // The zxid of a server that has not joined the election may only be a sample.
         if (rival.phase <= Phase::Discovery) why = lost;
     }
@@ -253,19 +259,17 @@ QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
 ProtocolText::Caption decisionCaption(const ReplayStep& step, const ElectionScene& scene) {
     if (step.isHandover)
         return {ReplayText::tr("The leader hands over to server %1").arg(step.leader),
-                ReplayText::tr("A reconfiguration has named the next leader, so no server votes.")};
+                ReplayText::tr("A reconfiguration needs no votes.")};
 
     const ReplayStep::Part& part = firstPartOf(step);
     if (step.established) {
-        QStringList details{ReplayText::tr("A quorum already follows it, so there is no new election.")};
-        if (part.vote && part.before && part.vote->round != part.before->round && part.vote->round > 0)
-            details += ReplayText::tr("Server %1 sets its logical clock to the round of that leader, %2.")
-                           .arg(step.servers.begin()->first)
-                           .arg(part.vote->round);
-        return {aboutServers(step, ReplayText::tr("Server %1 learns that server %2 is the leader"),
-                             ReplayText::tr("Servers %1 learn that server %2 is the leader"))
+        const bool setsClock =
+            part.vote && part.before && part.vote->round != part.before->round && part.vote->round > 0;
+        return {aboutServers(step, ReplayText::tr("Server %1 finds the leader, server %2"),
+                             ReplayText::tr("Servers %1 find the leader, server %2"))
                     .arg(step.leader),
-                oneAfterTheOther(details)};
+                setsClock ? ReplayText::tr("The logical clock becomes %1.").arg(part.vote->round)
+                          : ReplayText::tr("No new election is needed.")};
     }
 
     // A log can lack the votes, and does not identify a handover.
@@ -278,14 +282,20 @@ ProtocolText::Caption decisionCaption(const ReplayStep& step, const ElectionScen
     const auto winner = scene.servers.find(step.leader);
     const bool isUndecided = winner != scene.servers.end() && winner->second.state == ServerState::Looking &&
                              !step.servers.contains(step.leader);
-    return {(isUndecided ? ReplayText::tr("A quorum elects server %1, which has not decided yet")
-                         : ReplayText::tr("A quorum elects server %1"))
-                .arg(step.leader),
+    if (isUndecided)
+        return {ReplayText::tr("A quorum elects server %1, which has not decided yet").arg(step.leader),
+                silentServersText(scene)};
+    return {ReplayText::tr("A quorum elects server %1").arg(step.leader),
             part.vote ? whyElected(*part.vote, scene) : QString()};
 }
 
+QString unreachableLeaderTitle(const ReplayStep& step) {
+    return aboutServers(step, ReplayText::tr("Server %1 cannot reach the leader"),
+                        ReplayText::tr("Servers %1 cannot reach the leader"));
+}
+
 QString whyStillLooking(const ReplayStep& step, const ElectionScene& scene) {
-    if (!ProtocolText::missingLogs(scene).isEmpty() || !scene.isMajority(scene.running()))
+    if (!silentServersText(scene).isEmpty() || !scene.isMajority(scene.running()))
         return runningVotersText(scene);
 
     const bool areCutOff = std::ranges::none_of(step.servers, [&](const auto& each) {
@@ -297,22 +307,19 @@ QString whyStillLooking(const ReplayStep& step, const ElectionScene& scene) {
     const auto tallies = ProtocolText::talliesOf(scene);
     if (areCutOff && !scene.votesInGroups() && tallies.size() > 1 &&
         tallies[0].votes.size() == tallies[1].votes.size())
-        return ReplayText::tr(
-                   "Servers %1 have %2 votes each, but a leader needs %3. No vote can cross the partition.")
-            .arg(ProtocolText::list(scene, {tallies[0].candidate, tallies[1].candidate}))
+        return ReplayText::tr("Both sides have %1 votes, but need %2.")
             .arg(tallies[0].votes.size())
             .arg(scene.needed());
 
-    return areCutOff
-               ? ReplayText::tr("A side without a quorum cannot elect a leader. This prevents a split brain.")
-               : ReplayText::tr("An election ends only when a quorum agrees.");
+    return areCutOff ? ReplayText::tr("Without a quorum, no leader is elected.")
+                     : ReplayText::tr("An election ends only when a quorum agrees.");
 }
 
 // Names the user's own write if it is among the removed entries, or else the last of them. A committed entry
 // comes first, because losing it is the exception.
 ProtocolText::Caption truncationCaption(const ReplayStep& step) {
     const auto rank = [](const zk::ensemble::LogEntry& entry) {
-        return std::tuple(entry.committed, entry.path.starts_with(WriteClient::kPath), entry.zxid);
+        return std::tuple(entry.committed, entry.path == ValueSource::kPath, entry.zxid);
     };
     const ReplayStep::Part* part = &firstPartOf(step);
     const zk::ensemble::LogEntry* named = &part->removed.back();
@@ -320,13 +327,12 @@ ProtocolText::Caption truncationCaption(const ReplayStep& step) {
         for (const zk::ensemble::LogEntry& entry : each.removed)
             if (rank(entry) > rank(*named)) std::tie(part, named) = std::pair(&each, &entry);
 
-    const QString reason = named->committed
-                               ? ReplayText::tr("%1 had been committed, but the new leader does not have it. "
-                                                "%2 removed it, so that write is lost.")
-                               : ReplayText::tr("The new leader does not have %1, so %2 removed it.");
-    return {aboutServers(step, ReplayText::tr("Server %1 has discarded what the new leader lacks"),
-                         ReplayText::tr("Servers %1 have discarded what the new leader lacks")),
-            reason.arg(zxidText(named->zxid), fromUtf8(zk::jute::name(part->method)))};
+    return {aboutServers(step, ReplayText::tr("Server %1 has discarded %2"),
+                         ReplayText::tr("Servers %1 have discarded %2"))
+                .arg(zxidText(named->zxid)),
+            named->committed ? ReplayText::tr("It had been committed, and is now lost.")
+                             : ReplayText::tr("%1 removes what the new leader lacks.")
+                                   .arg(fromUtf8(zk::jute::name(part->method)))};
 }
 
 // Explains that the step's new leader has committed a stalled write of the user, or returns an empty string.
@@ -343,8 +349,7 @@ QString survivingWriteText(const Recording& recording, const ReplayStep& step, c
         const auto entry = std::ranges::find(entries, *progress.zxid, &zk::ensemble::LogEntry::zxid);
         if (entry != entries.end() && entry->committed &&
             write.outcome != Recording::Write::Outcome::Rejected)
-            return ReplayText::tr("The new leader had logged %1, so that write survives although its client "
-                                  "got no response.")
+            return ReplayText::tr("The new leader had %1, so that write survives.")
                 .arg(zxidText(entry->zxid));
     }
     return {};
@@ -364,15 +369,10 @@ ProtocolText::Caption reconfigurationCaption(const ReplayStep& step, const Elect
 }
 
 QString synchronisationDetail(const ReplayStep::Part& part) {
-    if (part.method == PacketType::Snap)
-        return ReplayText::tr("SNAP: the leader sends a snapshot of the whole tree.");
+    if (part.method == PacketType::Snap) return ReplayText::tr("SNAP sends a snapshot of the whole tree.");
     if (part.method == PacketType::Trunc)
-        return ReplayText::tr("TRUNC: the log is cut after %1, and continues with the leader's entries.")
-            .arg(zxidText(part.to));
-    if (part.to <= part.from || part.to.counter() == 0)
-        return ReplayText::tr("DIFF: no committed transaction is missing.");
-    return ReplayText::tr("DIFF: the leader sends the transactions after %1, up to %2.")
-        .arg(zxidText(part.from), zxidText(part.to));
+        return ReplayText::tr("TRUNC cuts the log after %1.").arg(zxidText(part.to));
+    return ReplayText::tr("DIFF sends any transactions that are missing.");
 }
 
 // Describes how the step's learners are synchronised, or returns an empty string if that is unknown.
@@ -381,7 +381,8 @@ QString synchronisationDetail(const ReplayStep& step) {
     for (const auto& [sid, part] : step.servers)
         if (sid != step.leader && part.isSynchronised) details += synchronisationDetail(part);
     details.removeDuplicates();
-    return details.size() > 1 ? ReplayText::tr("Each log is made equal to the leader's.") : details.value(0);
+    return details.size() > 1 ? ReplayText::tr("DIFF extends, TRUNC cuts, SNAP replaces a log.")
+                              : details.value(0);
 }
 
 // Describes the steps from a learner's first message until it serves.
@@ -390,35 +391,32 @@ ProtocolText::Caption handshakeCaption(const ReplayStep& step) {
     case StepKind::Contact:
         return {aboutServers(step, ReplayText::tr("Server %1 connects to the leader"),
                              ReplayText::tr("Servers %1 connect to the leader")),
-                ReplayText::tr("The first message reports the last epoch that the sender accepted.")};
+                ReplayText::tr("FOLLOWERINFO or OBSERVERINFO reports the sender's epoch.")};
     case StepKind::EpochOffered:
         if (step.established)
             return {ReplayText::tr("Server %1 reports its epoch, %2").arg(step.leader).arg(step.epoch),
-                    ReplayText::tr(
-                        "No new epoch begins. A joining server uses this one once it is synchronised.")};
+                    ReplayText::tr("LEADERINFO announces it. No new epoch begins.")};
         return {ReplayText::tr("Server %1 proposes epoch %2").arg(step.leader).arg(step.epoch),
-                ReplayText::tr(
-                    "Every new leader starts a new epoch. Followers use it once they are synchronised.")};
+                ReplayText::tr("LEADERINFO announces it. Each new leader starts an epoch.")};
     case StepKind::EpochAccepted:
-        return {
-            aboutServers(step, ReplayText::tr("Server %1 promises to ignore older leaders"),
-                         ReplayText::tr("Servers %1 promise to ignore older leaders")),
-            ReplayText::tr(
-                "With a quorum of promises, the leader's epoch is valid. Followers change theirs later.")};
+        return {aboutServers(step, ReplayText::tr("Server %1 promises to ignore older leaders"),
+                             ReplayText::tr("Servers %1 promise to ignore older leaders")),
+                ReplayText::tr("ACKEPOCH carries this promise.")};
     case StepKind::Synchronising:
         return {aboutServers(step, ReplayText::tr("The leader synchronises server %1"),
                              ReplayText::tr("The leader synchronises servers %1")),
                 synchronisationDetail(step)};
     case StepKind::Synchronised:
-        return {aboutServers(step, ReplayText::tr("Server %1 confirms that it is synchronised"),
-                             ReplayText::tr("Servers %1 confirm that they are synchronised")),
-                ReplayText::tr("A leader commits new writes only while a quorum is synchronised.")};
+        return {aboutServers(step, ReplayText::tr("Server %1 is synchronised"),
+                             ReplayText::tr("Servers %1 are synchronised")),
+                ReplayText::tr("NEWLEADER ends the synchronisation, and ACK confirms it.")};
     default:
-        return {
-            aboutServers(step, ReplayText::tr("Server %1 is synchronised and serves clients"),
-                         ReplayText::tr("Servers %1 are synchronised and serve clients")),
-            oneAfterTheOther({ReplayText::tr("Server %1 leads epoch %2.").arg(step.leader).arg(step.epoch),
-                              synchronisationDetail(step)})};
+        const QString detail = synchronisationDetail(step);
+        return {aboutServers(step, ReplayText::tr("Server %1 serves clients"),
+                             ReplayText::tr("Servers %1 serve clients")),
+                detail.isEmpty()
+                    ? ReplayText::tr("Server %1 leads epoch %2.").arg(step.leader).arg(step.epoch)
+                    : detail};
     }
 }
 
@@ -431,23 +429,23 @@ ProtocolText::Caption ReplayText::captionOf(const Recording& recording, const Re
     if (replay.write) return writeCaption(*replay.write, step, scene);
 
     switch (step.kind) {
-    case StepKind::Timeout:
-        return {timeoutTitle(step, scene),
-                tr("Silence counts as a failure only after a timeout. The replay shortens this wait.")};
+    case StepKind::Timeout: return {timeoutTitle(step, scene), tr("Then the timeout expires.")};
     case StepKind::Looking: return lookingCaption(step, scene);
     case StepKind::FirstVotes: return firstVotesCaption(step, scene);
     case StepKind::VoteChange: {
         ProtocolText::Caption caption = voteChangeCaption(step, scene);
-        caption.reason = oneAfterTheOther({caption.reason, finalWaitText(replay, step, scene)});
+        // The decision repeats the comparison.
+        if (const QString wait = finalWaitText(replay, step, scene); !wait.isEmpty()) caption.reason = wait;
         return caption;
     }
     case StepKind::FinalWait: // The step can be longer, because Apache ZooKeeper restarts the wait at each
                               // vote.
         return {tr("Before deciding, a server waits %1 for a better vote")
                     .arg(stepDurationText(ElectionScene::kFinalizeWait)),
-                tr("A quorum agrees, but a better candidate could still appear.")};
+                tr("A quorum already agrees.")};
     case StepKind::Decided: return decisionCaption(step, scene);
     case StepKind::NoLeader:
+        if (step.established) return {unreachableLeaderTitle(step), tr("LOOKING servers serve no clients.")};
         return {aboutServers(step, tr("Server %1 is still LOOKING"), tr("Servers %1 are still LOOKING")),
                 whyStillLooking(step, scene)};
     case StepKind::Truncated: return truncationCaption(step);
@@ -459,6 +457,8 @@ ProtocolText::Caption ReplayText::captionOf(const Recording& recording, const Re
             return {handshakeCaption(step).title, deposed};
         if (const QString outsider = nonMemberText(step, scene); !outsider.isEmpty())
             return {handshakeCaption(step).title, outsider};
+        if (recording.handshake() == Recording::Handshake::Detailed && !step.messages.empty())
+            return {handshakeCaption(step).title, tr("UPTODATE allows a follower to serve.")};
         return handshakeCaption(step);
     default: return handshakeCaption(step);
     }
@@ -521,10 +521,11 @@ QString ReplayText::titleOf(const Replay& replay) {
                             tr("Election after servers %1 were paused"));
     case StepKind::Resumed: return aboutServers(first, tr("Return of server %1"), tr("Return of servers %1"));
     case StepKind::LinksCut:
-        if (replay.steps.back().kind == StepKind::NoLeader &&
-            std::ranges::count(replay.steps, StepKind::Decided, &ReplayStep::kind) == 0)
-            return tr("Election without a quorum after links were cut");
-        return tr("Election after links were cut");
+        if (replay.steps.back().kind != StepKind::NoLeader ||
+            std::ranges::count(replay.steps, StepKind::Decided, &ReplayStep::kind) > 0)
+            return tr("Election after links were cut");
+        return replay.steps.back().established ? unreachableLeaderTitle(replay.steps.back())
+                                               : tr("Election without a quorum after links were cut");
     case StepKind::LinksRestored: return tr("Recovery after links were restored");
     case StepKind::Reconfigured: return tr("Reconfiguration");
     default: return tr("Election");

@@ -14,7 +14,7 @@ class ReplayText {
     Q_DECLARE_TR_FUNCTIONS(ReplayText)
 
   public:
-    // Returns what happened in a step of a replay, and why. It invalidates the result of
+    // Returns what happened in a step of a replay, and why, in at most 15 words. It invalidates the result of
     // Recording::sceneAt().
     static ProtocolText::Caption captionOf(const Recording& recording, const Replay& replay,
                                            const ReplayStep& step);

@@ -14,15 +14,14 @@ QString whyNoSession(Sid sid, const ElectionScene& scene) {
     if (found == scene.servers.end() || !zk::ensemble::isRunning(found->second.state))
         return ReplayText::tr("The server is not running.");
     const SceneServer& server = found->second;
-    if (!server.isUp()) return ReplayText::tr("The server is paused, so it does not respond.");
+    if (!server.isUp()) return ReplayText::tr("The server is paused.");
     if (server.state == zk::trace::ServerState::Looking)
-        return ReplayText::tr("A LOOKING server serves neither reads nor writes.");
+        return ReplayText::tr("LOOKING servers serve no clients.");
 
     const Prediction now = scene.predict();
     if (now.kind != Prediction::Kind::HasLeader || !scene.joined(sid, now.leader))
-        return ReplayText::tr(
-            "Opening a session is itself a write, and this server has no leader with a quorum.");
-    return ReplayText::tr("The server refused the client, or did not respond in time.");
+        return ReplayText::tr("Opening a session needs a quorum.");
+    return ReplayText::tr("The server refused, or timed out.");
 }
 
 std::size_t countVotersIn(const std::set<Sid>& servers, const ElectionScene& scene) {
@@ -40,8 +39,8 @@ bool mayReachMoreVoters(const ReplayStep& step, const ElectionScene& scene) {
 
 QString meaningOfQuorum(const Recording::Write& write) {
     if (write.outcome == Recording::Write::Outcome::Rejected)
-        return ReplayText::tr("That is a quorum. The write was rejected, so the servers log only its error.");
-    return ReplayText::tr("That is a quorum, so every future leader will have this write.");
+        return ReplayText::tr("They log only its error.");
+    return ReplayText::tr("That is a quorum.");
 }
 
 ProtocolText::Caption stalledWriteCaption(const Recording::Write& write, const ReplayStep& step,
@@ -53,7 +52,7 @@ ProtocolText::Caption stalledWriteCaption(const Recording::Write& write, const R
             return {ReplayText::tr("No server has reported the write"),
                     ReplayText::tr("The client keeps waiting.")};
         return {ReplayText::tr("The write does not reach the leader"),
-                ReplayText::tr("A follower cannot commit by itself, so the client keeps waiting.")};
+                ReplayText::tr("A follower cannot commit by itself.")};
     }
     if (scene.votesInGroups() || scene.isMajority(progress.acknowledged))
         return {ReplayText::tr("The leader has not reported a commit"),
@@ -64,8 +63,7 @@ ProtocolText::Caption stalledWriteCaption(const Recording::Write& write, const R
                               ? ReplayText::tr("The write reaches only %1 of %2 voters")
                               : ReplayText::tr("The leader has only %1 of %2 acknowledgements");
     return {title.arg(count).arg(scene.voters()),
-            ReplayText::tr("The leader needs %1, so it cannot commit or respond to the client.")
-                .arg(scene.needed())};
+            ReplayText::tr("The leader needs %1 to commit.").arg(scene.needed())};
 }
 
 } // namespace
@@ -81,35 +79,31 @@ ProtocolText::Caption ReplayText::writeCaption(const Recording::Write& write, co
                 whyNoSession(write.server, scene)};
     case Kind::Requested:
         return {tr("A client sends a write to server %1").arg(write.server),
-                tr("It asks to create a znode, and waits for the response.")};
+                tr("It waits for the response.")};
     case Kind::Forwarded:
-        return {
-            tr("Server %1 forwards the write to its leader, server %2").arg(write.server).arg(step.leader),
-            tr("Only the leader decides the order of writes.")};
+        return {tr("Server %1 forwards the write to server %2").arg(write.server).arg(step.leader),
+                tr("A REQUEST lets the leader order it.")};
     case Kind::Proposed:
         return {tr("Server %1 proposes the write as zxid %2").arg(step.leader).arg(zxid),
-                tr("Each voter that receives the proposal logs it, and then acknowledges it.")};
+                tr("Each follower stores this PROPOSAL, and replies.")};
     case Kind::Stalled: return stalledWriteCaption(write, step, scene);
     case Kind::Acknowledged:
         return {(step.progress.acknowledged.contains(step.leader)
-                     ? tr("The leader has %1 of %2 acknowledgements, including its own")
-                     : tr("The leader has %1 of %2 acknowledgements"))
+                     ? tr("The leader has %1 of %2 acknowledgements (ACK), counting itself")
+                     : tr("The leader has %1 of %2 acknowledgements (ACK)"))
                     .arg(countVotersIn(step.progress.acknowledged, scene))
                     .arg(scene.voters()),
-                scene.isMajority(step.progress.acknowledged)
-                    ? meaningOfQuorum(write)
-                    : tr("The other acknowledgements were not recorded.")};
+                scene.isMajority(step.progress.acknowledged) ? meaningOfQuorum(write)
+                                                             : tr("Others were not recorded.")};
     case Kind::Committed:
         return {tr("Server %1 commits %2").arg(step.leader).arg(zxid),
-                tr("A server applies a write to its tree only after the commit.")};
+                tr("COMMIT makes the write final, so servers apply it.")};
     case Kind::NoResponse:
-        return {tr("The client gets no response"),
-                tr("It later loses its connection, and cannot know whether the write will survive.")};
+        return {tr("The client gets no response"), tr("It cannot know whether the write will survive.")};
     default:
         return {tr("Server %1 responds to the client").arg(write.server),
-                write.outcome == Recording::Write::Outcome::Succeeded
-                    ? tr("The write has succeeded.")
-                    : tr("The response is an error, so no znode was created.")};
+                write.outcome == Recording::Write::Outcome::Succeeded ? tr("The write has succeeded.")
+                                                                      : tr("The response is an error.")};
     }
 }
 

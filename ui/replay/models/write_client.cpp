@@ -19,23 +19,34 @@ constexpr std::chrono::milliseconds kWriteTraceTail(500);
 } // namespace
 
 WriteClient::WriteClient(LiveEnsemble& ensemble, zk::ensemble::Dialer& dialer,
-                         const zk::client::Options& options, Sid server, Recording& recording)
-    : ensemble_(ensemble), recording_(recording),
+                         const zk::client::Options& options, Sid server, Recording& recording,
+                         ValueSource& values)
+    : ensemble_(ensemble), recording_(recording), values_(values),
       trace_(ensemble.isSimulated() ? LiveEnsemble::WriteTrace() : ensemble.traceWrite(server)),
-      session_(dialer, options), write_{.server = server}, path_(kPath + std::to_string(server) + "-") {
+      session_(dialer, options), write_{.server = server} {
     if (ensemble.isSimulated()) {
         whenIdle([this] {
             ensemble_.runTo(ensemble_.time() + kSessionSpread, [] {});
-            whenIdle([this] { endPreparation(); });
+            whenIdle([this] { readValue(); });
         });
         return;
     }
 
     connect(&session_, &Session::statusChanged, this, [this] {
         if (session_.connected() || !session_.status().lastError.empty())
-            QTimer::singleShot(kSessionSpread, this, &WriteClient::endPreparation);
+            QTimer::singleShot(kSessionSpread, this, &WriteClient::readValue);
     });
     QTimer::singleShot(kWriteConnectTimeout, this, &WriteClient::endPreparation);
+}
+
+void WriteClient::readValue() {
+    if (state_ != State::Connecting || !session_.connected()) return endPreparation();
+
+    const auto done = guarded(this, [this](const zk::Result<zk::client::Data>& data) {
+        if (data) current_ = *data;
+        whenIdle([this] { endPreparation(); });
+    });
+    session_.use([done](zk::client::Client& client) { client.getData(ValueSource::kPath, nullptr, done); });
 }
 
 void WriteClient::endPreparation() {
@@ -52,7 +63,45 @@ void WriteClient::whenIdle(std::function<void()> next) {
     });
 }
 
+void WriteClient::sendRequest() {
+    using zk::jute::CreateMode;
+    const auto record = guarded(this, [this](const zk::Result<void>& result, Instant at) {
+        takeResult(result, ensemble_.isSimulated() ? ensemble_.time() : at);
+    });
+    const auto done = [record](const auto& result) {
+        record(result ? zk::Result<void>() : zk::Result<void>(result.error()), LiveEnsemble::now());
+    };
+
+    if (path_ != ValueSource::kPath)
+        return session_.use([done, path = path_](zk::client::Client& client) {
+            client.create(path, "", zk::jute::openAcl(), CreateMode::PersistentSequential, done);
+        });
+
+    const std::string value = values_.nextValue(write_.session, currentNumber().value());
+    session_.use([done, value, exists = current_.has_value()](zk::client::Client& client) {
+        if (exists)
+            client.setData(ValueSource::kPath, value, -1, done);
+        else
+            client.create(ValueSource::kPath, value, zk::jute::openAcl(), CreateMode::Persistent, done);
+    });
+}
+
+// Returns the number that the write replaces, or nothing if the znode has other data.
+std::optional<std::int64_t> WriteClient::currentNumber() const {
+    return ValueSource::numberIn(current_ ? current_->bytes.value_or("") : "");
+}
+
 void WriteClient::send() {
+    if (path_ == ValueSource::kPath && !currentNumber()) {
+        state_ = State::Sent;
+        Q_EMIT rejected(
+            tr("Cannot write to %1 because its value is not a number. Delete or move that znode, or "
+               "use “Create a znode”.")
+                .arg(fromUtf8(path_)));
+        Q_EMIT sent();
+        return Q_EMIT finished();
+    }
+
     const bool hasSession = session_.connected();
     write_.at = ensemble_.time();
     if (!recording_.writes().empty())
@@ -61,14 +110,7 @@ void WriteClient::send() {
 
     if (hasSession) {
         if (trace_.start) trace_.start(write_.session);
-        const auto done = guarded(this, [this](const zk::Result<zk::client::Created>& result, Instant at) {
-            takeResult(result, ensemble_.isSimulated() ? ensemble_.time() : at);
-        });
-        session_.use([done, name = path_](zk::client::Client& client) {
-            client.create(
-                name, "", zk::jute::openAcl(), zk::jute::CreateMode::PersistentSequential,
-                [done](const zk::Result<zk::client::Created>& result) { done(result, LiveEnsemble::now()); });
-        });
+        sendRequest();
     } else {
         write_.outcome = Recording::Write::Outcome::NoSession;
     }
@@ -81,7 +123,7 @@ void WriteClient::send() {
     });
 }
 
-void WriteClient::takeResult(const zk::Result<zk::client::Created>& result, Instant at) {
+void WriteClient::takeResult(const zk::Result<void>& result, Instant at) {
     using enum Recording::Write::Outcome;
     using zk::jute::ErrorCode;
     write_.took = std::max(Duration(0), at - write_.at);
@@ -94,8 +136,10 @@ void WriteClient::takeResult(const zk::Result<zk::client::Created>& result, Inst
     }
     recording_.setWrite(write_);
 
+    const bool overwrites = current_ && path_ == ValueSource::kPath;
     if (write_.outcome == Rejected)
-        Q_EMIT rejected(failureSentence(OperationType::Create, path_, result.error()));
+        Q_EMIT rejected(failureSentence(overwrites ? OperationType::Write : OperationType::Create, path_,
+                                        result.error()));
     if (ensemble_.isSimulated())
         Q_EMIT finished();
     else

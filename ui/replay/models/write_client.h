@@ -6,8 +6,12 @@
 #include "ui/bridge/live_ensemble.h"
 #include "ui/bridge/session.h"
 #include "ui/replay/models/recording.h"
+#include "ui/replay/models/value_source.h"
 
+#include <cstdint>
 #include <functional>
+#include <optional>
+#include <string>
 
 namespace viv {
 
@@ -15,16 +19,12 @@ class WriteClient : public QObject {
     Q_OBJECT
 
   public:
-    // The write creates a sequential znode whose name has this prefix and the server's ID, so that the writes
-    // on both sides of a partition have different names.
-    static constexpr const char* kPath = "/via";
-
-    // Starts to connect to the server, which must be the only one in `options`. The ensemble, the dialer and
-    // the recording must outlive this object.
+    // Starts to connect to the server, which must be the only one in `options`. The write stores the next
+    // number in ValueSource::kPath. All arguments that are not copied must outlive this object.
     WriteClient(LiveEnsemble& ensemble, zk::ensemble::Dialer& dialer, const zk::client::Options& options,
-                Sid server, Recording& recording);
+                Sid server, Recording& recording, ValueSource& values);
 
-    // Replaces the default path, to which the server appends the sequence number. Call it before send().
+    // Makes the write create a sequential znode with this prefix instead. Call it before send().
     void setPath(const std::string& path) { path_ = path; }
     // Sends the write, or records that there is no session. Call it once, after prepared().
     void send();
@@ -40,16 +40,21 @@ class WriteClient : public QObject {
   private:
     enum class State { Connecting, Prepared, Sent };
 
+    void readValue();
     void endPreparation();
+    void sendRequest();
+    std::optional<std::int64_t> currentNumber() const;
     void whenIdle(std::function<void()> next);
-    void takeResult(const zk::Result<zk::client::Created>& result, Instant at);
+    void takeResult(const zk::Result<void>& result, Instant at);
 
     LiveEnsemble& ensemble_;
     Recording& recording_;
+    ValueSource& values_;
     LiveEnsemble::WriteTrace trace_; // A simulation needs none, because it reports all transactions.
     Session session_;
     Recording::Write write_;
-    std::string path_;
+    std::string path_ = ValueSource::kPath;
+    std::optional<zk::client::Data> current_; // The znode before the write, if it exists.
     State state_ = State::Connecting;
 };
 

@@ -28,14 +28,6 @@ struct LessonText {
 
 constexpr Duration kMinMessageScreenTime = std::chrono::milliseconds(250);
 
-// Returns the overview of a step, without its movements.
-OverviewInput stillOverviewOf(const LessonPlayback& lesson, std::size_t index) {
-    OverviewInput overview{lesson.lesson().steps[index].drawing};
-    for (const zk::lesson::StepResult& step : lesson.played())
-        overview.writes.insert(overview.writes.end(), step.writes.begin(), step.writes.end());
-    return overview;
-}
-
 OverviewInput::Step overviewStepOf(const LessonPlayback& lesson, std::size_t index) {
     const std::vector<zk::lesson::Step>& steps = lesson.lesson().steps;
     std::size_t cause = index;
@@ -51,8 +43,7 @@ OverviewInput::Step overviewStepOf(const LessonPlayback& lesson, std::size_t ind
     return step;
 }
 
-// An experiment keeps the lesson's view and its clients. A replay needs the servers, and that of a write
-// needs their logs.
+// An experiment keeps the lesson's view and its clients. A replay needs the servers.
 void addExperiment(DiagramInput& input, const LessonPlayback& lesson) {
     const Instant moment = std::min(input.moment, lesson.suspendedAt());
     const auto& played = lesson.played();
@@ -65,16 +56,11 @@ void addExperiment(DiagramInput& input, const LessonPlayback& lesson) {
     if (input.moment > moment)
         input.clients = zk::lesson::withSessionsOf(input.clients, input.recording.sceneAt(input.moment));
 
-    input.overview = stillOverviewOf(lesson, index);
-    input.overview.drawing.servers.clear();
-    input.overview.drawing.parts.insert({zk::lesson::Part::Clients, zk::lesson::Part::States});
-
+    input.overview.drawing = lesson.lesson().steps[index].drawing;
     input.view = lesson.shown().view == View::Timeline ? View::Votes : lesson.shown().view;
-    if (input.step == nullptr) return;
-    if (input.view == View::Clients) input.overview.drawing.parts.erase(zk::lesson::Part::Values);
-    const bool showsClients = input.view == View::Clients || input.view == View::Overview;
     const bool fits = lesson.lesson().seats.all().size() <= zk::lesson::kMaxOverviewServers;
-    if (showsClients) input.view = fits && !input.replay->write ? View::Overview : View::Votes;
+    if (input.step != nullptr && input.view == View::Clients)
+        input.view = fits ? View::Overview : View::Votes;
 }
 
 } // namespace
@@ -130,7 +116,7 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
     if (hasRun)
         input.clients = zk::lesson::clientsAt(lesson->lesson(), lesson->played(), index, input.moment);
 
-    input.overview = stillOverviewOf(*lesson, index);
+    input.overview.drawing = step.drawing;
     if (hasRun && !lesson->played()[index].isSetUp) input.overview.step = overviewStepOf(*lesson, index);
 
     // A step's text describes its result, so only its title is shown until the step is over.

@@ -159,23 +159,26 @@ void DiagramView::chooseNext(int step) {
 
 bool DiagramView::offers(View view) const {
     if (view == View::Timeline) return followsLesson() || presenting_;
+    if (view == View::Overview && followsLesson())
+        return std::ranges::count(lesson_->lesson().steps, view, &zk::lesson::Step::view) > 0;
     if (view == View::Overview)
-        return lesson_ && std::ranges::count(lesson_->lesson().steps, view, &zk::lesson::Step::view) > 0;
+        return ensemble_ && ensemble_->scene().servers.size() <= zk::lesson::kMaxOverviewServers;
     return view != View::Clients || lesson_;
 }
 
 void DiagramView::setView(View view) {
     if (!offers(view)) return;
     chosenView_ = view;
-    if (offersChart()) chartChoice_ = false;
+    if (offersChart() || view == View::Overview) chartChoice_ = false;
     refresh();
 }
 
 void DiagramView::showNextView() {
     if (showsChart_) return setView(View::Votes);
-    const View next = view_ == View::Overview ? View::Votes : View(int(view_) + 1);
-    if (!offers(next) && offersChart() && ensemble_->isLive()) return showChart(true);
-    setView(offers(next) ? next : View::Votes);
+    for (int next = int(view_) + 1; next <= int(View::Overview); ++next)
+        if (offers(View(next))) return setView(View(next));
+    if (offersChart() && ensemble_->isLive()) return showChart(true);
+    setView(View::Votes);
 }
 
 bool DiagramView::offersChart() const {
@@ -316,7 +319,7 @@ void DiagramView::placeChildren() {
 QString DiagramView::playbackText() const {
     const Playback& playback = ensemble_->playback();
     if (ensemble_->isPolled()) return tr("Polled every second; votes and messages not visible");
-    if (view_ == View::Overview) return {};
+    if (lesson_ && view_ == View::Overview) return {};
     if (followsLesson() && playback.isSkipping())
         return tr("Skipping idle time"); // Otherwise the time bar shows it.
     if (followsLesson()) return {};

@@ -43,8 +43,8 @@ class DiagramView : public PaintedWidget {
 
     View view() const { return view_; }
     // Returns false for View::Clients outside a lesson, because only lessons have named clients, and for
-    // View::Overview unless the lesson uses it. Outside
-    // lessons and presentations, TimelineView replaces View::Timeline.
+    // View::Overview in a lesson that does not use it or with too many servers. Outside lessons and
+    // presentations, TimelineView replaces View::Timeline.
     bool offers(View view) const;
     // Switches the view. In a lesson, the next step selects its own view again.
     void setView(View view);

@@ -263,6 +263,31 @@ TEST_F(InventedChart, AResumedLeaderDoesNotColourTheLineOfANewerEpoch) {
     EXPECT_TRUE(majority->colour == lightTheme().lineOf(2));
 }
 
+// An idle follower reports the zxid of the previous epoch until the next write.
+TEST_F(InventedChart, AnIdlePolledFollowerTakesTheColourOfItsNewLeader) {
+    servers.assign(3, {});
+    for (Sid sid = 0; zk::ensemble::ServerView & server : servers) {
+        server.sid = ++sid;
+        server.inferred = true;
+    }
+    recorder.sample(servers, now);
+    elect(0);
+    write(5, 50);
+
+    become(3, Stopped);
+    servers[1].zxid = zk::Zxid(2, 0);
+    become(2, Leading);
+    recorder.sample(servers, now += 12s);
+
+    open({1280, 400});
+    std::vector<QColor> fills;
+    for (const HistoryPlotLayout::Lane& lane : plot().marks().lanes)
+        if (lane.box.top() == plot().marks().lanes.front().box.top()) fills.push_back(lane.fill);
+    ASSERT_GE(fills.size(), 2U);
+    EXPECT_TRUE(fills[fills.size() - 2] == lightTheme().softOf(3));
+    EXPECT_TRUE(fills.back() == lightTheme().softOf(2));
+}
+
 TEST_F(InventedChart, OnASlideARecentStateHasALabelAndZxidsHaveNoSeparators) {
     invent(5, 0);
     become(1, Paused);
@@ -272,6 +297,7 @@ TEST_F(InventedChart, OnASlideARecentStateHasALabelAndZxidsHaveNoSeparators) {
     chart->setPaused(true);
 
     EXPECT_TRUE(labelWith("PAUSED"));
+    EXPECT_TRUE(labelWith("Servers 2–5"));
     EXPECT_TRUE(labelWith(qUtf8Printable(QStringLiteral("%1·%2").arg(zxid.epoch()).arg(zxid.counter()))));
 }
 

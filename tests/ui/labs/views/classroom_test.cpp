@@ -332,14 +332,13 @@ TEST_F(Classroom, OnlyTheWriteOfTheMajoritySurvivesAPartitionUnderLoad) {
     click("classroom.heal");
     ASSERT_TRUE(
         wait([&] { return hasStep(ReplayStep::Kind::Truncated) && console->session()->connected(); }));
-    std::optional<std::ptrdiff_t> created;
-    console->session()->children("/", false, classroom, [&](const auto& children) {
-        ASSERT_TRUE(children);
-        created =
-            std::ranges::count_if(children->names, [](const auto& name) { return name.starts_with("via"); });
+    std::optional<std::string> value;
+    console->session()->data("/x", false, classroom, [&](const auto& data) {
+        ASSERT_TRUE(data);
+        value = data->bytes;
     });
-    ASSERT_TRUE(wait([&] { return created.has_value(); }));
-    EXPECT_EQ(created, 1);
+    ASSERT_TRUE(wait([&] { return value.has_value(); }));
+    EXPECT_EQ(value, "2") << "The minority has written 1.";
 }
 
 TEST_F(Classroom, AReadOnlyTabPreventsWrites) {
@@ -457,7 +456,7 @@ TEST_F(Classroom, APresentationHasThePanelsAndTheLoadAndNamesTheSelectedServer) 
     EXPECT_TRUE(child<QPushButton>("presented.classroom.load", classroom)->isVisible());
     EXPECT_TRUE(classroom->findChild<QWidget*>(QStringLiteral("panelButtons"), Qt::FindDirectChildrenOnly)
                     ->isVisible());
-    for (int presses = 0; presses < 4; ++presses)
+    for (int presses = 0; presses < 5; ++presses)
         view.showNextView();
     ASSERT_TRUE(view.showsChart());
 

@@ -86,7 +86,8 @@ class WatchedEnsemble {
   public:
     WatchedEnsemble(const zk::ensemble::Stage::Opened& opened, TruthCounts& counts)
         : opened_(opened), live_(opened.ensemble, false), ensemble_(live_, nullptr),
-          driver_(*opened.ensemble, [] { QCoreApplication::processEvents(); }), counts_(counts) {
+          values_(live_, recording()), driver_(*opened.ensemble, [] { QCoreApplication::processEvents(); }),
+          counts_(counts) {
         ensemble_.playback().pause();
     }
 
@@ -324,6 +325,11 @@ class WatchedEnsemble {
         const ProtocolText::Caption caption = ReplayText::captionOf(recording(), election, step);
         SCOPED_TRACE((caption.title + QLatin1String(". ") + caption.reason).toStdString());
 
+        // A list of more than five servers can need more words.
+        if (scene.servers.size() <= 5) {
+            EXPECT_LE((caption.title + u' ' + caption.reason).simplified().count(u' ') + 1, 15);
+        }
+
         const QString drawn = drawnTexts(frame, QStringLiteral("caption")).join(u' ');
         EXPECT_TRUE(drawn.startsWith((caption.title + u' ' + caption.reason).trimmed()))
             << "Only this fits: " << drawn.toStdString();
@@ -334,11 +340,12 @@ class WatchedEnsemble {
             {1300, 520});
         for (const zk::ensemble::ServerView& server : scene.views())
             checkRow(server.sid, drawnTexts(taught, QStringLiteral("vote:%1").arg(server.sid)), step.until);
-        checkComparison(caption.reason, frame);
+        checkComparison(step, caption.reason, frame);
         checkColours(frame, election, step);
         if (step.kind == ReplayStep::Kind::Decided) checkDecision(step, caption.title, frame);
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
-        if (step.kind == ReplayStep::Kind::Serving && caption.reason.contains(QLatin1String(" leads epoch ")))
+        if (step.kind == ReplayStep::Kind::Serving &&
+            !caption.reason.contains(QRegularExpression(QStringLiteral("member|LEADING|survives"))))
             for (const auto& [key, server] : scene.servers) {
                 const bool isNonMember = server.observer && server.state == ServerState::Following;
                 EXPECT_FALSE(step.involves(key) && isNonMember) << "The caption treats it as a member.";
@@ -440,24 +447,19 @@ class WatchedEnsemble {
     }
 
     // A caption that compares two servers must agree with their rows.
-    static void checkComparison(const QString& reason, const Frame& frame) {
-        static const QRegularExpression kEqual(
-            QStringLiteral(R"(Servers (\d+) and (\d+) have the same epoch and zxid)"));
+    static void checkComparison(const ReplayStep& step, const QString& reason, const Frame& frame) {
         static const QRegularExpression kLarger(
-            QStringLiteral(R"(Server (\d+) has a larger (\w+) than server (\d+): (\S+) > (\S+)\.)"));
-        const auto numbers = [&](const QString& sid) {
-            return drawnTexts(frame, QLatin1String("vote:") + sid).mid(1, 2);
-        };
-
-        if (const auto equal = kEqual.match(reason); equal.hasMatch()) {
-            EXPECT_EQ(numbers(equal.captured(1)), numbers(equal.captured(2)));
-        }
+            QStringLiteral(R"(Its (\w+) is larger than server (\d+)'s: (\S+) > (\S+)\.)"));
         const auto larger = kLarger.match(reason);
         if (!larger.hasMatch()) return;
-        const int column = larger.captured(2) == QLatin1String("zxid") ? 1 : 0;
-        const QStringList winner = numbers(larger.captured(1)), loser = numbers(larger.captured(3));
-        EXPECT_EQ(winner.value(column), larger.captured(4));
-        EXPECT_EQ(loser.value(column), larger.captured(5));
+
+        const auto numbers = [&](const QString& sid) {
+            return drawnTexts(frame, QLatin1String("vote:") + sid).mid(1, 2) << sid;
+        };
+        const auto column = QStringLiteral("epoch zxid ID").split(u' ').indexOf(larger.captured(1));
+        const QStringList winner = numbers(QString::number(step.leader)), loser = numbers(larger.captured(2));
+        EXPECT_EQ(winner.value(column), larger.captured(3));
+        EXPECT_EQ(loser.value(column), larger.captured(4));
         EXPECT_EQ(winner.mid(0, column), loser.mid(0, column));
     }
 
@@ -577,7 +579,7 @@ class WatchedEnsemble {
         options.connect.servers = {{server.host, server.clientPort}};
         const std::size_t index = recording().writes().size();
         {
-            WriteClient client(live_, *opened_.dialer, options, server.sid, recording());
+            WriteClient client(live_, *opened_.dialer, options, server.sid, recording(), values_);
             QObject::connect(&client, &WriteClient::prepared, &client, &WriteClient::send);
             const auto hasEnded = [&] {
                 if (recording().writes().size() == index) return false;
@@ -734,6 +736,7 @@ class WatchedEnsemble {
     zk::ensemble::Stage::Opened opened_;
     LiveEnsemble live_;
     ClassroomEnsemble ensemble_;
+    ValueSource values_;
     FaultDriver driver_;
     TruthCounts& counts_;
     std::vector<Period> periods_;

@@ -67,8 +67,8 @@ TEST(Replays, AWriteGoesThroughTheChosenServer) {
     Experiment five(5);
     five.ensemble.writeAt(2);
     five.run(3000);
-    EXPECT_TRUE(five.narrates({"Write at server 2", "Server 2 forwards the write to its leader, server 5",
-                               "as zxid 1·2", "That is a quorum", "Server 5 commits 1·2",
+    EXPECT_TRUE(five.narrates({"Write at server 2", "Server 2 forwards the write to server 5", "as zxid 1·2",
+                               "That is a quorum", "Server 5 commits 1·2",
                                "Server 2 responds to the client The write has succeeded."}));
 }
 
@@ -81,7 +81,7 @@ TEST(Replays, OnlyTheErrorOfARejectedWriteIsReplicated) {
 
     const std::string text = narrationOf(ClassroomEnsemble(recorded).recording());
     EXPECT_NE(text.find("log only its error"), std::string::npos) << text;
-    EXPECT_EQ(text.find("will have this write"), std::string::npos) << text;
+    EXPECT_EQ(text.find("That is a quorum"), std::string::npos) << text;
 }
 
 TEST(Replays, CreateAZnodeUsesTheSelectedServerOnlyIfItIsRunning) {
@@ -109,9 +109,9 @@ TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
     EXPECT_TRUE(five.narrates({"Write at server 5", "The network splits into 2 sides", "as zxid 1·2",
                                "reaches only 2 of 5 voters The leader needs 3", "gets no response",
                                "A quorum elects server 3", "Write at server 3", "has succeeded",
-                               "cannot open a session at server 4 A LOOKING", "does not have 1·2"}));
+                               "cannot open a session at server 4 LOOKING servers", "discarded 1·2"}));
     EXPECT_TRUE(five.narrates({"Server 5 stops leading A leader resigns"}));
-    EXPECT_TRUE(five.narrates({"does not have 1·2", "Servers 4 and 5 are synchronised"}));
+    EXPECT_TRUE(five.narrates({"discarded 1·2", "Servers 4 and 5 serve clients"}));
     EXPECT_FALSE(five.narrates({"survives"}));
 
     QString conclusion;
@@ -122,7 +122,7 @@ TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
             for (const FrameItem& item : frame.items)
                 conclusion += drawnTexts(frame, item.key).join(u' ');
         }
-    EXPECT_TRUE(conclusion.contains(QLatin1String("/via5")) && conclusion.contains(QLatin1String("/via3")))
+    EXPECT_TRUE(conclusion.contains(u"1·2") && conclusion.contains(u"2·2") && conclusion.contains(u"/x"))
         << conclusion.toStdString();
 
     const auto saved = zk::recording::read(zk::recording::write(five.ensemble.toRecorded()), "split.jsonl");
@@ -158,10 +158,10 @@ TEST(Replays, ASplitBrainTakesThirteenSteps) {
     for (const Replay* const replay : five.ensemble.replays())
         if (replay != five.ensemble.replays().front()) steps += replay->steps.size();
     EXPECT_EQ(steps, 13U) << narrationOf(five.ensemble.recording());
-    EXPECT_TRUE(five.narrates({"The network splits", "sends a write to server 5",
-                               "reaches only 2 of 5 voters", "Servers 1, 2 and 3 each vote",
-                               "A quorum elects server 3", "sends a write to server 3", "has succeeded",
-                               "links are restored", "Servers 4 and 5 have discarded"}));
+    EXPECT_TRUE(
+        five.narrates({"The network splits", "sends a write to server 5", "reaches only 2 of 5 voters",
+                       "Servers 1–3 each vote", "A quorum elects server 3", "sends a write to server 3",
+                       "has succeeded", "links are restored", "Servers 4 and 5 have discarded"}));
     EXPECT_TRUE(five.narrates({"Server 5 stops leading"}));
     EXPECT_FALSE(five.narrates({"had been committed"}));
     EXPECT_FALSE(five.narrates({"The network splits", "sends a write", "The network splits"}));
@@ -176,11 +176,11 @@ TEST(Replays, AQuorumOfVotesIsAlwaysFollowedByAnExplanationOfTheFinalWait) {
             std::ranges::find(election.steps, ReplayStep::Kind::VoteChange, &ReplayStep::kind);
         return ReplayText::captionOf(three.ensemble.recording(), election, *change).reason;
     };
-    EXPECT_TRUE(three.narrates({"change their votes", "a server waits 200 ms for a better vote"}));
-    EXPECT_FALSE(changeCaption().contains(QLatin1String("wait")));
+    EXPECT_TRUE(three.narrates({"now vote for", "a server waits 200 ms for a better vote"}));
+    EXPECT_FALSE(changeCaption().contains(QLatin1String("better vote")));
 
     std::erase_if(election.steps, [](const ReplayStep& step) { return step.isWait(); });
-    EXPECT_TRUE(changeCaption().endsWith(QLatin1String("A quorum waits up to 200 ms for a better vote.")));
+    EXPECT_TRUE(changeCaption().endsWith(QLatin1String("A better vote may still arrive.")));
 }
 
 TEST(Replays, AStalledWriteCommitsIfTheLinksAreRestoredInTime) {
@@ -203,8 +203,8 @@ TEST(Replays, TheFaultThatCausedTheElectionIsBlamed) {
     five.act(Experiment::Verb::Crash, 1, 12000);
     five.act(Experiment::Verb::Resume, 5, 3000);
     EXPECT_TRUE(five.narrates({"Election after server 5 was paused\nServer 5 is paused", "Server 1 crashes",
-                               "Servers 2, 3 and 4 wait", "logical clock", "elects server 4",
-                               "Servers 4 and 3 have the same epoch and zxid", "Return of server 5"}));
+                               "Servers 2–4 wait", "logical clock", "elects server 4",
+                               "Its ID is larger than server 3's", "Return of server 5"}));
 }
 
 TEST(Replays, AStalledWriteSurvivesIfTheNextLeaderHasLoggedIt) {
@@ -288,18 +288,63 @@ TEST(Replays, ADiscardedWriteIsNarratedAfterManyLaterWrites) {
         {{}, {}, 2, zk::trace::PacketSent{3, zk::jute::PacketType::Snap, *scene.servers.at(2).zxid}});
     ASSERT_TRUE(scene.servers.at(3).log.sync);
     EXPECT_EQ(scene.servers.at(3).log.sync->removed, end.servers.at(3).log.sync.value().removed);
-    EXPECT_TRUE(three.narrates({"does not have 1·2"}));
+    EXPECT_TRUE(three.narrates({"discarded 1·2"}));
+}
+
+TEST(Replays, AFollowerThatIsCutOffCannotReachTheLeader) {
+    Experiment three(3);
+    three.ensemble.partition({1});
+    three.run(15000);
+    EXPECT_TRUE(
+        three.narrates({"Server 1 cannot reach the leader\n", "Server 1 cannot reach the leader LOOKING"}));
+    EXPECT_FALSE(three.narrates({"without a quorum"}));
+}
+
+TEST(Replays, TheQuorumBarCountsOnlyOneCandidate) {
+    const Experiment five(5);
+    const Replay& replay = five.ensemble.recording().elections().front();
+    const auto first = std::ranges::find(replay.steps, ReplayStep::Kind::FirstVotes, &ReplayStep::kind);
+    const Frame frame = frameOfStep(five.ensemble.recording(), replay, *first);
+    const auto isFilled = [](const Shape& shape) {
+        return shape.kind == Shape::Kind::Box && shape.fill.hue != Hue::Quiet;
+    };
+    EXPECT_EQ(std::ranges::count_if(
+                  std::ranges::find(frame.items, QStringLiteral("tally"), &FrameItem::key)->shapes, isFilled),
+              1);
+}
+
+TEST(Replays, TheLogsOfAWriteAreAlignedByZxidUnlessTheyAreSampled) {
+    Experiment three(3);
+    three.ensemble.writeAt(3);
+    three.run(1000);
+    three.act(Experiment::Verb::Crash, 1, 1000);
+    three.ensemble.writeAt(3);
+    three.run(1000);
+    const auto rowOf = [](const Recording& recording, const char* key) {
+        const Replay& write = *recording.replays().back();
+        return drawnTexts(frameOfStep(recording, write, write.steps.back()), QLatin1String(key))
+            .join(u' ')
+            .toStdString();
+    };
+    EXPECT_EQ(rowOf(three.ensemble.recording(), "write:3"), "3 1·3 1·4 1·5 committed");
+    EXPECT_EQ(rowOf(three.ensemble.recording(), "write:1"), "1 1·3");
+
+    Recording busy;
+    Recording::Contents contents = three.ensemble.recording().contents(three.ensemble.recording().end());
+    const Instant sent = contents.recorded.writes.back().at;
+    busy.restore(std::move(contents));
+    busy.recordEvents({{sent, {}, 1, zk::trace::Committed{zk::Zxid(1, 9)}}});
+    EXPECT_EQ(rowOf(busy, "write:3"), "3 1·5 committed");
 }
 
 TEST(Replays, AnEvenSplitIsATie) {
     Experiment four(4);
     four.ensemble.partition({3, 4});
     four.run(15000);
-    EXPECT_TRUE(
-        four.narrates({"No side has a quorum", "Servers 2 and 4 have 2 votes each, but a leader needs 3."}));
+    EXPECT_TRUE(four.narrates({"No side has a quorum", "Both sides have 2 votes, but need 3."}));
 }
 
-TEST(Replays, TheServersKeepTheirPlacesAndOnlyTheDecidingVotesAreDrawn) {
+TEST(Replays, TheServersKeepTheirPlacesAndOnlyTheFirstAndTheDecidingVotesAreDrawn) {
     for (const int servers : {3, 5, 9}) {
         Experiment experiment(servers);
         experiment.ensemble.writeAt(1);
@@ -319,7 +364,11 @@ TEST(Replays, TheServersKeepTheirPlacesAndOnlyTheDecidingVotesAreDrawn) {
                 const auto arrows = std::ranges::count_if(frame.items, [](const FrameItem& item) {
                     return item.key.startsWith(QLatin1String("arrow:"));
                 });
-                EXPECT_EQ(arrows, step.kind == ReplayStep::Kind::VoteChange ? std::ssize(step.servers) : 0);
+                if (step.kind == ReplayStep::Kind::FirstVotes)
+                    EXPECT_EQ(arrows, std::ssize(step.servers) * (std::ssize(step.servers) - 1));
+                else
+                    EXPECT_EQ(arrows,
+                              step.kind == ReplayStep::Kind::VoteChange ? std::ssize(step.servers) : 0);
             }
     }
 }
@@ -469,8 +518,7 @@ TEST(Replays, AServerThatSendsOnlyAnAdoptedVoteStillStartsFromItsOwn) {
                             {{}, {}, 1, zk::trace::VoteReceived{3, kLooking, {3, {}, 1, 0}}},
                             {{}, {}, 1, zk::trace::VoteSent{2, kLooking, {3, {}, 1, 0}}}});
     const std::string text = narrationOf(recording);
-    EXPECT_NE(text.find("changes its vote to server 3", text.find("Server 1 votes for itself")),
-              std::string::npos)
+    EXPECT_NE(text.find("now votes for server 3", text.find("Server 1 votes for itself")), std::string::npos)
         << text;
 }
 
