@@ -179,7 +179,7 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     const QRectF area = QRectF({}, size).adjusted(side, kDiagramMargin, -side, -kDiagramMargin - caption);
     if (input.captioned) drawCaption(canvas, input, {area.bottomLeft(), QSizeF(area.width(), caption)});
     if (input.view == View::Overview) {
-        drawOverview(canvas, input, area);
+        drawOverview(canvas, input, area.adjusted(0, input.hasPanelButtons ? kPanelButtonsHeight : 0, 0, 0));
         return canvas.releaseFrame();
     }
     if (input.view == View::Clients) {

@@ -339,7 +339,7 @@ void drawOverview(Canvas& canvas, const DiagramInput& input, const QRectF& area)
 }
 
 QSizeF minimumOverviewSize(bool stacked) {
-    return stacked ? QSizeF(500, 720) : QSizeF(940, 360);
+    return stacked ? QSizeF(500, 720) : QSizeF(940, 340);
 }
 
 bool hasSentenceCaption(const DiagramInput& input) {

@@ -65,6 +65,7 @@ void ValueSource::receiveEvents(const std::vector<zk::trace::Event>& events) {
 void ValueSource::receiveRead(const zk::Result<zk::client::Data>& data) {
     const bool isMissing = !data && zk::client::toErrorCode(data.error()) == zk::jute::ErrorCode::NoNode;
     if ((!data && !isMissing) || !ensemble_) return;
+    if (isMissing && recording_.values().writes.empty()) return;
 
     zk::Zxid newest;
     for (const zk::ensemble::ServerView& server : ensemble_->view().servers)
@@ -72,9 +73,11 @@ void ValueSource::receiveRead(const zk::Result<zk::client::Data>& data) {
     for (const auto& [key, server] : recording_.sceneAt(recording_.end()).servers)
         newest = std::max(newest, server.zxid.value_or(zk::Zxid()));
 
-    // After a lab is reset, its zxids start again.
+    // After a lab is reset, its zxids start again. A deletion can have been dated too late.
     Recording::Values values = recording_.values();
-    std::erase_if(values.writes, [newest](const LoggedWrite& write) { return write.zxid > newest; });
+    std::erase_if(values.writes, [&](const LoggedWrite& write) {
+        return write.zxid > newest || (data && !write.value && write.zxid > data->stat.mzxid);
+    });
     recording_.setValues(std::move(values));
 
     // The zxid of a deletion is unknown, but it is at most the newest one.
