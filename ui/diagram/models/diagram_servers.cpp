@@ -289,9 +289,11 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
     for (const auto& [key, server] : scene.servers)
         space.occupy(ring.bounds(key));
 
-    // The panels have the zxids, and all but the chart have the epochs.
+    // The panels have the zxids, and all but the chart have the epochs. Between more than three servers,
+    // values would cover the messages.
     constexpr double kWidestValue = 120;
-    zk::lesson::Drawing drawing{.parts = {zk::lesson::Part::Values}};
+    zk::lesson::Drawing drawing{.parts = {}};
+    if (scene.servers.size() <= 3) drawing.parts.insert(zk::lesson::Part::Values);
     if (input.showsChart) drawing.parts.insert(zk::lesson::Part::Epochs);
     if (!input.lesson) drawServerValues(canvas, input, scene, drawing, ring, kWidestValue, space);
 

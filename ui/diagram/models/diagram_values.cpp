@@ -81,18 +81,17 @@ QSizeF sizeOfValueRows(const ValueRows& rows, double widest) {
 // Returns a free place next to a server, preferably on the side that faces away from the ring.
 std::optional<QRectF> placeValueRows(const Ring& ring, ServerKey key, QSizeF size, bool isTop,
                                      const LabelSpace& space) {
-    constexpr double kGap = 12, kReach = 44;
+    constexpr double kGap = 12, kShortReach = 24, kLongReach = 44;
     const QRectF disc = ring.body(key);
     const double outwards = isTop || ring.outside(key).x() > disc.center().x() ? 1 : -1;
     const QPointF sideways((disc.width() + size.width()) / 2 + kGap, 0);
     const QPointF below(0, ring.bounds(key).bottom() - disc.center().y() + size.height() / 2 + kGap / 2);
     const QPointF above(0, -(disc.height() + size.height()) / 2 - kGap);
 
-    for (const double reach : {0.0, kReach})
+    for (const double reach : {kShortReach, kLongReach})
         for (const QPointF& offset : {outwards * sideways, below, above}) {
             const QRectF box = centredAt(disc.center() + offset, size);
-            if (space.isFree(box)) return box;
-            if (const auto moved = reach > 0 ? space.nearestFree(box, reach) : std::nullopt) return moved;
+            if (const auto place = space.nearestFree(box, reach)) return place;
         }
     return {};
 }

@@ -200,7 +200,9 @@ TEST_F(Presentation, WorksWithoutALesson) {
     press("Left Space V");
     EXPECT_TRUE(says("place", "Step 2 of"));
     EXPECT_EQ(view.view(), View::Logs);
-    press("V V PgDown");
+    press("V V");
+    EXPECT_EQ(view.view(), View::Overview);
+    press("V PgDown");
     EXPECT_EQ(view.view(), View::Votes);
     EXPECT_TRUE(says("place", "Step 3 of"));
     EXPECT_TRUE(child<QLabel>("presentedStatus").text().startsWith(QLatin1String("Start of servers")));

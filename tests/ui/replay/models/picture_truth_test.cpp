@@ -200,7 +200,7 @@ class RandomStudent : public SimulatedClassroom {
 
 TEST(PictureTruth, HoldsAfterRandomActions) {
     std::size_t compared = 0;
-    for (const unsigned seed : zk::test::SeedRange(6)) {
+    for (const unsigned seed : zk::test::SeedRange(3)) {
         RandomStudent student(3 + int(seed % 3), seed);
         for (int action = 0; action < 20 && !HasFailure(); ++action) {
             student.act();

@@ -326,15 +326,18 @@ TEST(Replays, TheLogsOfAWriteAreAlignedByZxidUnlessTheyAreSampled) {
             .join(u' ')
             .toStdString();
     };
-    EXPECT_EQ(rowOf(three.ensemble.recording(), "write:3"), "3 1·3 1·4 1·5 committed");
-    EXPECT_EQ(rowOf(three.ensemble.recording(), "write:1"), "1 1·3");
+    // The crashed server has missed the opening of the second session, and the write.
+    const auto last = three.ensemble.scene().servers.at(1).zxid.value().counter();
+    const auto zxid = [last](unsigned later) { return " 1·" + std::to_string(last + later); };
+    EXPECT_EQ(rowOf(three.ensemble.recording(), "write:3"), "3" + zxid(0) + zxid(1) + zxid(2) + " committed");
+    EXPECT_EQ(rowOf(three.ensemble.recording(), "write:1"), "1" + zxid(0));
 
     Recording busy;
     Recording::Contents contents = three.ensemble.recording().contents(three.ensemble.recording().end());
     const Instant sent = contents.recorded.writes.back().at;
     busy.restore(std::move(contents));
     busy.recordEvents({{sent, {}, 1, zk::trace::Committed{zk::Zxid(1, 9)}}});
-    EXPECT_EQ(rowOf(busy, "write:3"), "3 1·5 committed");
+    EXPECT_EQ(rowOf(busy, "write:3"), "3" + zxid(2) + " committed");
 }
 
 TEST(Replays, AnEvenSplitIsATie) {
