@@ -43,6 +43,7 @@ steps:
 """
 OWN_LESSON = """
 title: Five servers
+about: A lesson that a lecturer has written.
 servers: 5
 steps:
   - title: {en: The client stores a setting., zh: 客户端保存一项设置。}
