@@ -1,8 +1,8 @@
 // Tests the fault commands of viv ensemble. interop.faults tests their effect on clients.
 #include "program.h"
 
-#include "viv/ensemble/ensemble_trace.h"
 #include "viv/ensemble/fault_text.h"
+#include "viv/ensemble/request_text.h"
 
 #include <boost/json/serialize.hpp>
 #include <gtest/gtest.h>

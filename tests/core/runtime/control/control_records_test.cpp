@@ -117,7 +117,7 @@ TEST(ControlRecords, TheFuzzersSeedsHaveTheCurrentEncoding) {
 }
 
 TEST(ControlRecords, APlanAndAQueryKeepTheirFields) {
-    const ensemble::FaultPlan plan{faultsOfEachKind(), {{-5, {7, true}}}};
+    const ensemble::FaultPlan plan{faultsOfEachKind(), {{-5, 7}}, 1234};
     EXPECT_EQ(decodePlan(encodePlan(plan)).value(), plan);
     EXPECT_FALSE(decodePlan(encodePlan({{{FaultKind::SlowDisk, 1, 11min}}})).has_value());
 
