@@ -8235,6 +8235,10 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>顺序计数器已溢出。竞争者按创建顺序显示，但客户端的排序可能不同。请在空闲时重建此节点。</translation>
     </message>
     <message>
+        <source>The first writer waits for the readers only if it uses kazoo's WriteLock. A plain Lock has the same name, and holds the lock already.</source>
+        <translation>第一个写者只有在使用 kazoo 的 WriteLock 时才会等待读者。普通的 Lock 使用相同的名称，并且已经持有该锁。</translation>
+    </message>
+    <message>
         <source>The contenders use different naming schemes. Clients may ignore each other, so more than one may act as the holder.</source>
         <translation>竞争者使用了不同的命名方式。客户端可能互相忽略，因此可能有多个客户端同时认为自己是持有者。</translation>
     </message>

@@ -31,10 +31,16 @@ class Summaries(peers.EnsembleTest):
         return json.loads(ran.stdout)
 
     def contenders(self, status=0):
-        return [(row.get("value"), row["state"]) for row in self.summary(status)["tables"]["contenders"]]
+        return [(row.get("value"), row.get("state")) for row in self.summary(status)["tables"]["contenders"]]
 
     def wait_for_children(self, path, count):
         peers.wait_for(f"{count} children", lambda: self.zk.exists(path) and len(self.zk.get_children(path)) == count)
+
+    def test_a_plain_lock_behind_a_reader_is_not_called_waiting(self):
+        self.assertTrue(self.zk.ReadLock(self.root, "ann").acquire(timeout=30))
+        self.assertTrue(self.client().Lock(self.root, "eve").acquire(timeout=30))
+        self.assertEqual(self.contenders(), [("ann", "reading"), ("eve", None)])
+        self.assertIn("A plain Lock", self.summary()["warnings"][0])
 
     def test_kazoo_and_vivarium_share_one_line(self):
         reader = self.zk.ReadLock(self.root, "ann")
@@ -45,7 +51,7 @@ class Summaries(peers.EnsembleTest):
         bob.say(f"lock read {self.root} bob").hears("lock held")
         eve.say(f"lock write {self.root} eve")
         self.wait_for_children(self.root, 3)
-        self.assertEqual(self.contenders(), [("ann", "reading"), ("bob", "reading"), ("eve", "waiting to write")])
+        self.assertEqual(self.contenders(), [("ann", "reading"), ("bob", "reading"), ("eve", None)])
         self.assertEqual(self.summary()["tables"]["contenders"][0]["session"], hex(self.zk.client_id[0]))
         reader.release()
         bob.say("release").hears("released")

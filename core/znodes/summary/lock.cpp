@@ -89,7 +89,8 @@ Cell holderOf(const Row& row) {
 struct LockLine {
     Table table = contenderTable();
     std::size_t vanished = 0, holders = 0, persistent = 0, ephemeral = 0;
-    bool uncertain = false; // True if a reader may hold the lock together with its own session's writer.
+    bool uncertain = false;        // True if the tree does not show whether some contender holds the lock.
+    bool mayIgnoreReaders = false; // True if a contender of kazoo has only readers before it.
 };
 
 // A contender that cannot be read keeps its place, and one that has vanished passes it on.
@@ -112,6 +113,9 @@ LockLine readLockLine(Reader& reader, const std::string& path, const std::vector
         }
 
         const bool holds = naming.shared ? !exclusiveAhead : index == line.vanished;
+        // kazoo's Lock and WriteLock use the same names, but only WriteLock waits for readers.
+        const bool mayIgnoreReaders = naming.marker == "__lock__" && !holds && !exclusiveAhead;
+        line.mayIgnoreReaders = line.mayIgnoreReaders || mayIgnoreReaders;
         exclusiveAhead = exclusiveAhead || !naming.shared;
         line.holders += holds;
         if (index >= shown) continue;
@@ -122,9 +126,10 @@ LockLine readLockLine(Reader& reader, const std::string& path, const std::vector
         // Curator grants the read lock to the thread that has the write lock. The tree does not show threads.
         const bool reentrant =
             naming.marker == "__READ__" && session.type == Cell::Type::Session && session == writer;
-        line.uncertain = line.uncertain || reentrant;
+        const bool isUncertain = reentrant || mayIgnoreReaders;
+        line.uncertain = line.uncertain || isUncertain;
         addContender(line.table, reader, child,
-                     doubtful || reentrant ? unknownCell() : contenderState(naming, holds, readWrite));
+                     doubtful || isUncertain ? unknownCell() : contenderState(naming, holds, readWrite));
     }
     return line;
 }
@@ -157,6 +162,10 @@ std::optional<Summary> summariseLock(Reader& reader, const std::string& path) {
     summary.tables = {line.table};
 
     if (doubt) summary.warnings.push_back(doubt);
+    if (line.mayIgnoreReaders && !doubt)
+        summary.warnings.push_back(
+            Core::tr("The first writer waits for the readers only if it uses kazoo's WriteLock. A plain Lock "
+                     "has the same name, and holds the lock already."));
     if (naming.marker.empty())
         summary.warnings.push_back(
             Core::tr("These names do not belong to a known recipe. The summary assumes "
