@@ -27384,6 +27384,10 @@ You see a preview before anything is written.</source>
         <translation>服务器 %1 可能还有其他请求</translation>
     </message>
     <message>
+        <source>rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
         <source>%1, not delivered</source>
         <translation>%1，未送达</translation>
     </message>

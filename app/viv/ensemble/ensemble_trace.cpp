@@ -66,7 +66,7 @@ class TracePrinter {
   private:
     bool isSelected(const RequestRecord& record) const {
         if (record.type == RequestRecord::Type::Gap) return true;
-        if (session_) return record.session == *session_ && record.isRequest();
+        if (session_) return record.session == *session_ && record.isOperation();
         return record.client > 0 || arguments_.all;
     }
 

@@ -22,7 +22,8 @@ faultsearch::Step historyStep(const RequestRecord& record) {
     using Step = faultsearch::Step;
     Step step{Step::Type::Request, record.client, record.op, record.path, record.setsWatch, record.result};
     switch (record.type) {
-    case RequestRecord::Type::Request: step.created = record.detail; break;
+    case RequestRecord::Type::Request:
+    case RequestRecord::Type::Part: step.created = record.detail; break;
     case RequestRecord::Type::Connected: step.type = Step::Type::Connected; break;
     case RequestRecord::Type::Reconnected: step.type = Step::Type::Reconnected; break;
     case RequestRecord::Type::Disconnected: step.type = Step::Type::Disconnected; break;
@@ -33,6 +34,7 @@ faultsearch::Step historyStep(const RequestRecord& record) {
         step.event = static_cast<jute::EventType>(record.mode);
     }
 
+    if (record.hasParts()) step.path.clear();
     if (record.replyLost) step.fault = faultsearch::Kind::LoseReply;
     return step;
 }
@@ -45,6 +47,7 @@ std::string_view recordTypeName(RequestRecord::Type type) {
     case RequestRecord::Type::Disconnected: return "disconnected";
     case RequestRecord::Type::Expired: return "expired";
     case RequestRecord::Type::Notified: return "notified";
+    case RequestRecord::Type::Part: return "part";
     case RequestRecord::Type::Gap: break;
     }
     return "gap";
@@ -66,14 +69,19 @@ std::string requestLine(const RequestRecord& record) {
         return fmt::format("{}  Requests to server {} may be missing here.\n", time, record.server);
 
     const faultsearch::Step step = historyStep(record);
-    std::string result = stepResult(step);
+    std::string action = stepAction(step), result = stepResult(step);
+    if (record.type == RequestRecord::Type::Part) {
+        action.insert(0, "  ");
+        if (record.result == jute::ErrorCode::Ok && record.detail.empty()) result.clear();
+        if (record.wasRolledBack()) result = "rolled back";
+    }
     if (record.type == RequestRecord::Type::Connected || record.type == RequestRecord::Type::Reconnected)
         result = fmt::format("server {}, session {}, timeout {} ms", record.server, hex(record.session),
                              record.number);
 
     const std::string columns =
         fmt::format("{}  {} {}  {:<{}}  {}", time, record.client < 0 ? "console" : "client",
-                    std::abs(record.client), stepAction(step), kWidestActionColumn, result);
+                    std::abs(record.client), action, kWidestActionColumn, result);
     return std::string(trimmed(columns)) + "\n";
 }
 
@@ -81,7 +89,7 @@ boost::json::object requestJson(const RequestRecord& record, std::int64_t skippe
     std::string_view operation, result;
     if (record.type == RequestRecord::Type::Notified)
         operation = jute::name(static_cast<jute::EventType>(record.mode));
-    if (record.isRequest()) {
+    if (record.isOperation()) {
         operation = jute::name(record.op);
         result = record.resultName();
     }
@@ -95,7 +103,7 @@ boost::json::object requestJson(const RequestRecord& record, std::int64_t skippe
             {"path", validUtf8Path(record.path)},
             {"watch", record.setsWatch},
             {"result", result},
-            {"created", record.isRequest() ? validUtf8Path(record.detail) : std::string()},
+            {"created", record.isOperation() ? validUtf8Path(record.detail) : std::string()},
             {"durationMs", std::chrono::duration<double, std::milli>(record.took).count()},
             {"zxid", hex(record.zxid)},
             {"replyLost", record.replyLost},

@@ -23,7 +23,10 @@ enum class RequestRecordType : std::int32_t {
     Disconnected,
     Expired,
     Notified, // A watch event.
-    Gap       // An unknown number of the records of one server are missing. It belongs to no session.
+    Gap,      // An unknown number of the records of one server are missing. It belongs to no session.
+    // An operation of the multi or multiRead before it. In a multi that failed, the cause has the error, and
+    // the others have RuntimeInconsistency. Otherwise, the result is that of the whole request.
+    Part
 };
 
 // A request with its result, or another event of a session. Pings are not recorded.
@@ -60,6 +63,13 @@ struct BasicRequestRecord {
     bool operator==(const BasicRequestRecord&) const = default;
 
     bool isRequest() const { return type == Type::Request; }
+    bool isOperation() const { return isRequest() || type == Type::Part; }
+    bool hasParts() const {
+        return isRequest() && (op == jute::OpCode::Multi || op == jute::OpCode::MultiRead);
+    }
+    bool wasRolledBack() const {
+        return type == Type::Part && result == jute::ErrorCode::RuntimeInconsistency;
+    }
     // Returns "OK", or ZooKeeper's name for the error, such as "NoNode".
     std::string_view resultName() const { return result == jute::ErrorCode::Ok ? "OK" : jute::name(result); }
 };

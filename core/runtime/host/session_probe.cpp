@@ -132,8 +132,12 @@ void SessionProbe::sent(const server::ClientLink& link, Mark mark) {
     if (mark.responses == 0 && mark.notifications == 0) return;
 
     Connection& connection = connectionOf(link);
-    for (auto& requests = connection.requests; requests.first() < mark.responses; requests.pop())
-        log_->addEntry(requests[requests.first()].record);
+    for (auto& requests = connection.requests; requests.first() < mark.responses; requests.pop()) {
+        Request& request = requests[requests.first()];
+        log_->addEntry(request.record);
+        for (const Record& part : std::exchange(request.parts, {}))
+            log_->addEntry(part);
+    }
     for (auto& events = connection.notifications; events.first() < mark.notifications; events.pop())
         log_->addEntry(events[events.first()]);
 }
@@ -220,6 +224,7 @@ SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std
     request.xid = xid;
     request.isAnswered = false;
     request.decision = {};
+    request.parts.clear();
 
     Record& record = request.record;
     begin(record, Record::Type::Request, link.session);
@@ -227,6 +232,7 @@ SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std
     record.mode = requestedMode(op, body);
     record.setsWatch = requestsWatch(op, body);
     record.path = log_->store(requestedPath(op, body));
+    if (record.hasParts()) beginParts(request, body);
     if (!plan_.interceptor) return usual;
 
     const std::string path =
@@ -235,6 +241,32 @@ SessionProbe::Action SessionProbe::requested(const server::ClientLink& link, std
     request.decision = plan_.interceptor->requested({link.session, op, path, record.setsWatch});
     if (request.decision.treatment == Treatment::ServeLast) connection.isCutOff = true;
     return request.decision.treatment == Treatment::LoseRequest ? Action::Disconnect : usual;
+}
+
+void SessionProbe::beginParts(Request& request, std::string_view multi) {
+    const auto operations = jute::decodeMulti(multi);
+    if (!operations) return;
+
+    for (const jute::MultiOp& operation : *operations) {
+        Record& part = request.parts.emplace_back();
+        begin(part, Record::Type::Part, request.record.session);
+        part.op = operation.type;
+        part.mode = requestedMode(operation.type, operation.body);
+        part.path = log_->store(requestedPath(operation.type, operation.body));
+    }
+}
+
+void SessionProbe::completeParts(Request& request, const tree::Applied& applied) {
+    const bool hasFailed = applied.result.err != jute::ErrorCode::Ok;
+    for (std::size_t index = 0; index < std::min(request.parts.size(), applied.parts.size()); ++index) {
+        Record& part = request.parts[index];
+        const tree::OpResult& result = applied.parts[index];
+        if (hasFailed)
+            part.result =
+                result.err == jute::ErrorCode::Ok ? jute::ErrorCode::RuntimeInconsistency : result.err;
+        else if (jute::isSequential(static_cast<jute::CreateMode>(part.mode)))
+            part.detail = log_->store(result.path);
+    }
 }
 
 std::optional<std::int64_t> SessionProbe::unanswered(const Connection& connection, std::int32_t xid) {
@@ -286,6 +318,7 @@ bool SessionProbe::losesReply(const server::ClientLink& link, const jute::TxnHea
 
     readClocks();
     complete(connection, *position, write.zxid, result.err, result.path);
+    completeParts(request, applied);
     return isLost;
 }
 
@@ -296,6 +329,10 @@ void SessionProbe::complete(Connection& connection, std::int64_t position, Zxid 
     request.record.took = now_ - Instant() - request.record.instant;
     request.record.zxid = zxid;
     request.record.result = err;
+    for (Record& part : request.parts) {
+        part.zxid = zxid;
+        part.result = err;
+    }
     if (request.decision.ticket != 0 && plan_.interceptor)
         plan_.interceptor->completed(request.decision.ticket, err, resultPath);
 

@@ -68,6 +68,7 @@ class SessionProbe final : public server::RequestProbe {
     using Treatment = ensemble::RequestInterceptor::Treatment;
     struct Request {
         Record record;
+        std::vector<Record> parts; // The operations of a multi.
         std::int32_t xid = 0;
         bool isAnswered = false;
         ensemble::RequestInterceptor::Decision decision = {};
@@ -86,6 +87,10 @@ class SessionProbe final : public server::RequestProbe {
     std::int64_t lossTicketOf(SessionId session) const;
     // Prepares a new or reused record, and gives it the current time.
     void begin(Record& record, Record::Type type, SessionId session) const;
+    // Gives a request one record for each operation in the body of a multi.
+    void beginParts(Request& request, std::string_view multi);
+    // Gives those records their own results, after the multi has been applied.
+    void completeParts(Request& request, const tree::Applied& applied);
     // Returns the position of the oldest unanswered request with this xid.
     static std::optional<std::int64_t> unanswered(const Connection& connection, std::int32_t xid);
     void complete(Connection& connection, std::int64_t position, Zxid zxid, jute::ErrorCode err,

@@ -23,7 +23,7 @@ static QString requestCellText(const RequestRecord& record, int column) {
     case RequestRows::Time: return requestTimeText(record, "mm:ss.zzz");
     case RequestRows::Client: return RequestText::shortClientName(record.client);
     case RequestRows::Request: return RequestText::request(record);
-    case RequestRows::Path: return fromUtf8(zk::withoutControls(record.path));
+    case RequestRows::Path: return record.hasParts() ? QString() : fromUtf8(zk::withoutControls(record.path));
     default: return RequestText::result(record);
     }
 }
@@ -137,7 +137,7 @@ QVariant RequestRows::data(const QModelIndex& index, int role) const {
     if (column == Outcome) return hasFailed ? theme.crashed : theme.quiet;
     if (column == Request && record.type == RequestRecord::Type::Expired) return theme.crashed;
 
-    const bool isEvent = !record.isRequest() || record.op == zk::jute::OpCode::CloseSession;
+    const bool isEvent = !record.isOperation() || record.op == zk::jute::OpCode::CloseSession;
     return column == Time || (column == Request && isEvent) ? theme.quiet : QVariant();
 }
 

@@ -22,8 +22,21 @@ static bool closesItsSession(const RequestRecord& record) {
     return record.op == zk::jute::OpCode::CloseSession && record.result == zk::jute::ErrorCode::Ok;
 }
 
-QString RequestText::request(const RequestRecord& record) {
+static QString requestedOperationText(const RequestRecord& record) {
     using enum zk::jute::OpCode;
+    const zk::jute::OpCode op = record.op;
+    if (op == Create || op == Create2 || op == CreateContainer || op == CreateTtl)
+        return createRequestText(static_cast<zk::jute::CreateMode>(record.mode));
+
+    const QString name = fromUtf8(zk::jute::name(op == GetChildren2 ? GetChildren : op));
+    return record.setsWatch ? name + QLatin1String(" -w") : name;
+}
+
+static QString createdNameText(const RequestRecord& record) {
+    return fromUtf8(zk::withoutControls(record.detail.substr(record.detail.rfind('/') + 1)));
+}
+
+QString RequestText::request(const RequestRecord& record) {
     switch (record.type) {
     case RequestRecord::Type::Connected: return tr("connected");
     case RequestRecord::Type::Reconnected: return tr("reconnected");
@@ -31,16 +44,10 @@ QString RequestText::request(const RequestRecord& record) {
     case RequestRecord::Type::Expired: return tr("expired");
     case RequestRecord::Type::Notified: return tr("notified");
     case RequestRecord::Type::Gap: return tr("gap");
+    case RequestRecord::Type::Part: return QLatin1String("multi: ") + requestedOperationText(record);
     case RequestRecord::Type::Request: break;
     }
-
-    const zk::jute::OpCode op = record.op;
-    if (closesItsSession(record)) return tr("closed");
-    if (op == Create || op == Create2 || op == CreateContainer || op == CreateTtl)
-        return createRequestText(static_cast<zk::jute::CreateMode>(record.mode));
-
-    const QString name = fromUtf8(zk::jute::name(op == GetChildren2 ? GetChildren : op));
-    return record.setsWatch ? name + QLatin1String(" -w") : name;
+    return closesItsSession(record) ? tr("closed") : requestedOperationText(record);
 }
 
 QString RequestText::result(const RequestRecord& record) {
@@ -58,6 +65,10 @@ QString RequestText::result(const RequestRecord& record) {
         const QString event = fromUtf8(zk::jute::name(static_cast<zk::jute::EventType>(record.mode)));
         return record.replyLost ? tr("%1, not delivered").arg(event) : event;
     }
+    case RequestRecord::Type::Part:
+        if (record.wasRolledBack()) return tr("rolled back");
+        return record.result == zk::jute::ErrorCode::Ok ? createdNameText(record)
+                                                        : fromUtf8(record.resultName());
     case RequestRecord::Type::Request: break;
     }
 
@@ -68,7 +79,7 @@ QString RequestText::result(const RequestRecord& record) {
         else if (record.op == SetData)
             text = tr("version %1").arg(record.number);
         else if (!record.detail.empty())
-            text = fromUtf8(zk::withoutControls(record.detail.substr(record.detail.rfind('/') + 1)));
+            text = createdNameText(record);
     }
 
     if (record.replyLost) return tr("%1, response lost").arg(text);

@@ -38,7 +38,7 @@ static QFrame* makeRequestsDivider(QFrame::Shape shape, QWidget* parent) {
 
 // Returns the znode that a record concerns, or an empty path.
 static std::string znodeOfRecord(const zk::ensemble::RequestRecord& record) {
-    return record.isRequest() && !record.detail.empty() ? record.detail : record.path;
+    return record.isOperation() && !record.detail.empty() ? record.detail : record.path;
 }
 
 static bool isCommandOfFault(const Command& command, FaultKind kind) {

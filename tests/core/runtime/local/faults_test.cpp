@@ -308,6 +308,44 @@ TEST_F(LabFaultsTest, TheHistoryHasNoValueAndNoPassword) {
     EXPECT_EQ(control::encodeRequests(read).find("hunter2"), std::string::npos);
 }
 
+TEST_F(LabFaultsTest, TheHistoryListsEachOperationOfRandomMultisWithItsOwnResult) {
+    start(1);
+    FaultClient writer(*lab);
+    ASSERT_TRUE(create(writer.session, "/pool", "").has_value());
+    ensemble::RequestCursor cursor = awaitRequests(*faults).value().page.next;
+
+    Rng rng(1);
+    for (int round = 0; round < 50; ++round) {
+        // A write to /pool succeeds. A deletion of any other path fails, and rolls back the whole multi.
+        std::vector<client::Op> operations;
+        std::vector<std::string> paths;
+        for (auto left = 1 + rng.below(4); left > 0; --left) {
+            paths.push_back(rng.below(4) == 0 ? "/missing" + std::to_string(left) : "/pool");
+            if (paths.back() == "/pool")
+                operations.emplace_back(client::SetDataOp{"/pool", {}});
+            else
+                operations.emplace_back(client::DeleteOp{paths.back()});
+        }
+        const auto send = [&](client::Client& client, auto done) { client.multi(operations, done); };
+        (void)writer.session.ask<std::vector<client::OpOutcome>>(send, kPatience);
+
+        const ensemble::RequestPage page = awaitRequests(*faults, cursor).value().page;
+        cursor = page.next;
+        ASSERT_EQ(page.records.size(), 1 + paths.size());
+        EXPECT_EQ(page.dropped, 0);
+
+        const auto cause =
+            std::ranges::find_if(paths, [](const std::string& path) { return path != "/pool"; });
+        auto part = page.records.begin();
+        for (auto path = paths.begin(); path != paths.end(); ++path) {
+            ++part;
+            EXPECT_EQ(part->path, *path);
+            EXPECT_EQ(part->result == jute::ErrorCode::NoNode, path == cause);
+            EXPECT_EQ(part->wasRolledBack(), cause != paths.end() && path != cause);
+        }
+    }
+}
+
 TEST_F(LabFaultsTest, TheHistoryIsBoundedAndCountsWhatItDrops) {
     start(1);
     FaultClient reader(*lab);
