@@ -82,6 +82,7 @@ TEST_F(ValueHistoryWindow, ListsReadAndWrittenVersionsAndNamesTheOthers) {
     for (const char* value : {"a", "b", "size: 20\nlevel: WARN\n"})
         setByOther("/config", value);
     ASSERT_TRUE(go("/config"));
+    ASSERT_TRUE(wait([&] { return page().version() == 4; }));
     changeByOther("size: 25\nlevel: INFO\n");
 
     EXPECT_TRUE(lists(QStringLiteral("5 2 lines differ\n4\n"
