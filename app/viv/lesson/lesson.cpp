@@ -187,10 +187,16 @@ struct Grade {
     std::string result = "invalid", goalsMet{}, actions{}, note{};
 };
 
+Grade reportedGrade(std::size_t goalsMet) {
+    return {"reported", std::to_string(goalsMet), "", "Reported by the student, and not verified."};
+}
+
 Grade gradeAttempt(const lesson::Lesson& task, const std::string& file) {
-    const auto lines = lesson::readAttempt(file, task);
-    if (!lines) return {.note = lines.error().sentence().english()};
-    const auto mark = lesson::mark(task, *lines, sim::openSimulation);
+    const auto attempt = lesson::readAttempt(file, task);
+    if (!attempt) return {.note = attempt.error().sentence().english()};
+    if (attempt->reportedGoals) return reportedGrade(*attempt->reportedGoals);
+
+    const auto mark = lesson::mark(task, attempt->lines, sim::openSimulation);
     if (!mark) return {.note = mark.error().sentence().english()};
     return {mark->isSolved ? "solved" : "unsolved", std::to_string(mark->goalsMet),
             std::to_string(mark->actions)};
@@ -199,7 +205,7 @@ Grade gradeAttempt(const lesson::Lesson& task, const std::string& file) {
 Grade gradeReport(const std::string& file) {
     const auto goals = lesson::readReport(file);
     if (!goals) return {.note = goals.error().sentence().english()};
-    return {"reported", std::to_string(*goals), "", "Reported by the student, and not verified."};
+    return reportedGrade(*goals);
 }
 
 // A row is always one line, so that a file name or an action cannot imitate another student's row.

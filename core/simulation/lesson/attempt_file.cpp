@@ -10,7 +10,6 @@
 #include <boost/json/serialize.hpp>
 
 #include <cstdint>
-#include <iterator>
 #include <string_view>
 #include <utility>
 
@@ -26,15 +25,14 @@ Error damagedAttempt() {
             Core::tr("The file is not a saved attempt, or it is damaged. Save the attempt again.")};
 }
 
-std::string attemptFileText(std::string_view title, std::string_view key, const boost::json::value& value) {
+std::string attemptFileText(std::string_view title, const boost::json::object& keys) {
     boost::json::object file{{"vivarium", "attempt"}, {"version", kAttemptVersion}, {"exercise", title}};
-    file[key] = value;
+    file.insert(keys.begin(), keys.end());
     return boost::json::serialize(file) + "\n";
 }
 
-// Returns the value of one key, after checking that the file is an attempt at the exercise with this title.
-Result<boost::json::value> readAttemptKey(const std::string& file, std::string_view title,
-                                          std::string_view key) {
+// Returns the keys of a file, after checking that it is an attempt at the exercise with this title.
+Result<boost::json::object> readAttemptKeys(const std::string& file, std::string_view title) {
     const auto text = readTextFile(file, kMostAttemptBytes);
     if (!text) return text.error();
 
@@ -51,45 +49,56 @@ Result<boost::json::value> readAttemptKey(const std::string& file, std::string_v
     if (version < 1 || !keys["exercise"].is_string()) return damagedAttempt();
 
     const std::string stated(keys["exercise"].as_string());
-    if (stated == title) return Result<boost::json::value>(boost::system::in_place_value, keys[key]);
+    if (stated == title) return Result<boost::json::object>(boost::system::in_place_value, keys);
     if (stated.size() > kLongestQuotedTitle) return damagedAttempt();
     return Error{Errc::Malformed, Core::tr("The attempt is for another exercise, “%1”.", stated)};
 }
 
-} // namespace
-
-std::string attemptText(const Lesson& attempt) {
-    const std::vector<std::string> lines = linesOf(attempt);
-    return attemptFileText(attempt.exercise.value().title().in(false), "actions",
-                           boost::json::array(lines.begin(), lines.end()));
+Result<std::size_t> reportedGoalCount(const boost::json::value& reported, std::size_t goals) {
+    const std::int64_t* const count = reported.if_int64();
+    if (count == nullptr || *count < 0 || std::cmp_greater(*count, goals)) return damagedAttempt();
+    return static_cast<std::size_t>(*count);
 }
 
-Result<std::vector<std::string>> readAttempt(const std::string& file, const Lesson& lesson) {
-    const Exercise& exercise = lesson.exercise.value();
-    const auto actions = readAttemptKey(file, exercise.title().in(false), "actions");
-    if (!actions) return actions.error();
-    if (!actions->is_array()) return damagedAttempt();
+} // namespace
 
-    std::vector<std::string> lines;
-    for (const boost::json::value& each : actions->as_array()) {
+std::string attemptText(const Lesson& lesson, const SavedAttempt& attempt) {
+    boost::json::object keys;
+    keys["actions"] = boost::json::array(attempt.lines.begin(), attempt.lines.end());
+    if (attempt.reportedGoals) keys["goalsOnRealServers"] = *attempt.reportedGoals;
+    return attemptFileText(lesson.exercise.value().title().in(false), keys);
+}
+
+Result<SavedAttempt> readAttempt(const std::string& file, const Lesson& lesson) {
+    const Exercise& exercise = lesson.exercise.value();
+    auto keys = readAttemptKeys(file, exercise.title().in(false));
+    if (!keys) return keys.error();
+    const boost::json::array* const actions = (*keys)["actions"].if_array();
+    if (actions == nullptr) return damagedAttempt();
+
+    SavedAttempt attempt;
+    for (const boost::json::value& each : *actions) {
         if (!each.is_string()) return damagedAttempt();
-        const std::string& line = lines.emplace_back(each.as_string());
+        const std::string& line = attempt.lines.emplace_back(each.as_string());
         if (line.size() > kLongestUnlistedLine && !allows(exercise, line)) return damagedAttempt();
     }
-    return lines;
+
+    if (const boost::json::value* const reported = keys->if_contains("goalsOnRealServers")) {
+        const auto goals = reportedGoalCount(*reported, exercise.goals.size());
+        if (!goals) return goals.error();
+        attempt.reportedGoals = *goals;
+    }
+    return attempt;
 }
 
 std::string reportText(std::size_t goalsMet) {
-    return attemptFileText(OwnEnsemble::kTitle, "reportedGoals", goalsMet);
+    return attemptFileText(OwnEnsemble::kTitle, {{"reportedGoals", goalsMet}});
 }
 
 Result<std::size_t> readReport(const std::string& file) {
-    const auto reported = readAttemptKey(file, OwnEnsemble::kTitle, "reportedGoals");
-    if (!reported) return reported.error();
-
-    const std::int64_t* const goals = reported->if_int64();
-    if (goals == nullptr || *goals < 0 || *goals > std::ssize(OwnEnsemble::kGoals)) return damagedAttempt();
-    return static_cast<std::size_t>(*goals);
+    auto keys = readAttemptKeys(file, OwnEnsemble::kTitle);
+    if (!keys) return keys.error();
+    return reportedGoalCount((*keys)["reportedGoals"], OwnEnsemble::kGoals.size());
 }
 
 } // namespace zk::lesson

@@ -1,5 +1,7 @@
 #include "lesson/conditions.h"
 
+#include "base/characters.h"
+
 #include <algorithm>
 #include <array>
 
@@ -29,12 +31,21 @@ Sid majorityFor(const ElectionScene& scene) {
     return static_cast<int>(voters.size()) >= scene.needed() ? leader : 0;
 }
 
+// Returns true if the word occurs without being part of a longer one, unlike "active" in "inactive".
+bool containsWholeWord(std::string_view text, std::string_view word) {
+    const auto isBoundary = [text](std::size_t at) {
+        return at == 0 || at == text.size() || !isLetterOrDigit(text[at - 1]) || !isLetterOrDigit(text[at]);
+    };
+    for (std::size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1))
+        if (isBoundary(at) && isBoundary(at + word.size())) return true;
+    return false;
+}
+
 bool isTold(const Placeholders& given, const Situation& now) {
     const auto matches = [&](const TranscriptLine& line) {
         return !line.typed && line.client == given.client &&
-               std::ranges::all_of(given.words, [&](const std::string& word) {
-                   return line.text.find(word) != std::string::npos;
-               });
+               std::ranges::all_of(
+                   given.words, [&](const std::string& word) { return containsWholeWord(line.text, word); });
     };
     return std::ranges::any_of(now.transcript, matches) || std::ranges::any_of(now.earlyTranscript, matches);
 }

@@ -96,10 +96,33 @@ TEST_F(LessonCommand, GradesTheActionsAndIgnoresAStatedResult) {
     EXPECT_TRUE(forged.out.ends_with("\",unsolved,0,2,1,\"\"\r\n")) << forged.out;
 }
 
+TEST_F(LessonCommand, AcceptsOnlyTheWholeValueThatAGoalNames) {
+    for (const std::string written : {"inactive", "active2", "not active"}) {
+        const std::string set = "A: set /x '" + written + "'";
+        const std::string actions = "[\"" + set + R"(", "B: get /x"])";
+        const Ran ran = runViv({"lesson", "check",
+                                write("title: Q\nsteps:\n- title: Q\n"
+                                      "  setup: [start all, \"A@3: create /x 1\", \"B@3: ls /\"]\n"
+                                      "  goals: [{text: Read it., when: B receives active}]\n"
+                                      "  allow: " +
+                                      actions + "\n  solution: " + actions + "\n")});
+        const bool isMatch = written == "not active";
+        EXPECT_EQ(ran.status, isMatch ? 0 : 1) << ran.err;
+        EXPECT_EQ(ran.err.find("does not meet goal 1") == std::string::npos, isMatch) << ran.err;
+    }
+}
+
+TEST_F(LessonCommand, MarksAnAttemptOnRealServersAsReported) {
+    const Ran ran =
+        runViv({"lesson", "grade", "stale-read", write(kAttempt + R"([],"goalsOnRealServers":2})")});
+    EXPECT_NE(ran.out.find("\nreported  2 of 2"), std::string::npos) << ran.out;
+}
+
 TEST_F(LessonCommand, RejectsEachBadAttemptByItself) {
     const std::vector<std::pair<std::string, std::string>> cases{
         {kAttempt + "[", "damaged"},
         {kAttempt + "[7]}", "damaged"},
+        {kAttempt + R"([],"goalsOnRealServers":3})", "damaged"},
         {kAttempt + "[\"" + std::string(5000, 'x') + "\"]}", "damaged"},
         {kAttempt + std::string(100'000, '['), "damaged"},
         {kAttempt + "[]}" + std::string(300'000, ' '), "limit"},

@@ -298,7 +298,11 @@ void ExerciseBar::askForFile() {
 
 void ExerciseBar::save(const QString& file) {
     if (!attempt_) return;
-    const auto written = writeFile(file, zk::lesson::attemptText(attempt_->lesson()));
+    zk::lesson::SavedAttempt attempt{zk::lesson::linesOf(attempt_->lesson()), std::nullopt};
+    if (model_.attemptServers() == ClassroomModel::Servers::Real)
+        attempt.reportedGoals = attempt_->goalsMet();
+
+    const auto written = writeFile(file, zk::lesson::attemptText(attempt_->lesson(), attempt));
     if (written)
         Q_EMIT saved(file);
     else

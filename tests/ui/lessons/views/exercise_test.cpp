@@ -155,8 +155,9 @@ TEST_F(ExerciseWindow, ShowsTheMarksThatItsSavedAttemptGetsAfterRandomKeys) {
 
             classroom->findChild<ExerciseBar*>()->save(file);
             const auto saved = zk::lesson::readAttempt(file.toStdString(), lesson().lesson());
-            const auto mark = zk::lesson::mark(lesson().lesson(), saved.value(), zk::sim::openSimulation);
-            ASSERT_EQ(checkMarks(), mark.value().goalsMet) << testing::PrintToString(*saved);
+            const auto mark =
+                zk::lesson::mark(lesson().lesson(), saved.value().lines, zk::sim::openSimulation);
+            ASSERT_EQ(checkMarks(), mark.value().goalsMet) << testing::PrintToString(saved->lines);
             marks += checkMarks();
         }
     }
@@ -211,6 +212,11 @@ TEST_F(ExerciseWindow, IsRepeatedOnRealServers) {
     EXPECT_EQ(checkMarks(), 2U);
     EXPECT_TRUE(says("server:1", "LEADING") && says("server:3", "CRASHED"));
     saveScreenshot("exercise-real");
+
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("attempt.json"));
+    classroom->findChild<ExerciseBar*>()->save(file);
+    EXPECT_EQ(zk::lesson::readAttempt(file.toStdString(), lesson().lesson()).value().reportedGoals, 2U);
 
     replace([&] { child<QPushButton>("exerciseRestart").click(); });
     EXPECT_TRUE(classroom->ensemble()->isLive() && checkMarks() == 0);
