@@ -168,13 +168,14 @@ void ValueEditor::layOut(Layout layout) {
 
     edit_->analyse(
         this,
-        [syntax = reading().syntax, layout](const std::string& text) {
+        [document = edit_->sharedDocument(), syntax = reading().syntax, layout](const std::string& text) {
             auto laid = laidOut(text, syntax, layout);
             const std::size_t longest = laid ? longestLineOf(*laid) : 0;
-            return std::pair(std::move(laid), longest);
+            SecretRanges secrets = laid ? secretRangesOf(*document, *laid) : SecretRanges();
+            return std::tuple(std::move(laid), longest, std::move(secrets));
         },
         [this](const auto& outcome) {
-            const auto& [laid, longest] = outcome;
+            const auto& [laid, longest, secrets] = outcome;
             if (!laid) return check();
             if (longest > CodeEditor::kLongestLine)
                 return showMessage(
@@ -182,8 +183,7 @@ void ValueEditor::layOut(Layout layout) {
                        "long to display (%1).")
                         .arg(sizeText(qint64(longest))));
 
-            if (const auto shown =
-                    text_->conceal(*laid, revealed_ ? SecretRanges() : secretRangesOf(document(), *laid)))
+            if (const auto shown = text_->conceal(*laid, revealed_ ? SecretRanges() : secrets))
                 text_->replaceText(*shown);
         });
 }
