@@ -155,7 +155,7 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     whole_ = edit.modified();
     revealed_ = false;
     lock_ = edit.modified() ? QString() : lock;
-    connect(&edit, &ZnodeEdit::documentChanged, this, [this] {
+    const auto showChangedText = [this] {
         if (edit_->isTyped()) whole_ = true; // A draft has been restored.
         if (isUpToDate()) {
             forgetFault();
@@ -165,6 +165,10 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
         }
         restorePlace();
         selectWantedMatch();
+    };
+    connect(&edit, &ZnodeEdit::documentChanged, this, showChangedText);
+    connect(&edit, &ZnodeEdit::textEdited, this, [this, showChangedText] {
+        if (!isReportingText_) showChangedText(); // The text was typed in the Children tab.
     });
     connect(&edit, &ZnodeEdit::changed, this, &ValueEditor::arrange);
     connect(&edit, &ZnodeEdit::saved, this, [this] {
@@ -498,7 +502,9 @@ void ValueEditor::edited() {
     if (!edit_ || isMasked_) return;
     forgetFault();
     pause_.start();
+    isReportingText_ = true;
     edit_->type(reading().face == Face::Hex ? hex_->bytes() : text_->revealedText());
+    isReportingText_ = false;
 
     const int before = maskedSecrets_;
     noteChips();

@@ -148,6 +148,7 @@ class ValueEditor : public QWidget {
     ViewChoices* choices_ = nullptr;
     QString lock_, said_;
     bool whole_ = false;
+    bool isReportingText_ = false; // True while this editor passes its own text to the edit.
     bool revealed_ = false, hasTypedSecret_ = false;
     bool isMasked_ = false;  // True if the view has masks instead of chips, and therefore cannot be edited.
     bool usesChips_ = false; // True if the text view has the whole text, with chips for any secrets.

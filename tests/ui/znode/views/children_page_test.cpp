@@ -81,6 +81,16 @@ TEST_F(ChildrenTab, ReadsOnlyVisibleRowsUnlessTheOrderNeedsMore) {
     EXPECT_TRUE(shows("n500|a|", ChildrenModel::Name));
 }
 
+TEST_F(ChildrenTab, AnOpenTabShowsWhatWasTypedInItsRow) {
+    ASSERT_TRUE(go("/c/a"));
+    ZnodeEdits::of(*console->session()).keepTab("/c/a");
+    ASSERT_TRUE(go("/c"));
+
+    type(0, "two");
+    ASSERT_TRUE(go("/c/a"));
+    EXPECT_EQ(editor().edit().text(), "two");
+}
+
 TEST_F(ChildrenTab, AnEditKeepsItsCodecAndCanBeDiscardedUndoneOrStaged) {
     setByOther("/c/a", zk::formats::packed("one", Packing::Gzip));
     ASSERT_TRUE(go("/c"));
