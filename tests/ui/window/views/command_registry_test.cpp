@@ -2,6 +2,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/exercise_bar.h"
 #include "ui/lessons/views/lesson_bar.h"
 #include "ui/lessons/views/lesson_menu.h"
 #include "ui/operate/views/logs_page.h"
@@ -117,7 +118,8 @@ TEST_F(Registry, HasEveryActionAndShortcutOfTheWindow) {
     for (const QAction* action : window().findChildren<QAction*>()) {
         if (action->inherits("viv::CommandAction") || action->menu() != nullptr) continue;
         const QObject* parent = action->parent();
-        if (qobject_cast<LessonBar*>(parent->parent()) != nullptr) continue; // The answers to a question.
+        if (qobject_cast<LessonBar*>(parent->parent()) != nullptr) continue;   // The answers to a question.
+        if (qobject_cast<ExerciseBar*>(parent->parent()) != nullptr) continue; // The servers of an exercise.
         // What remains are choices in pop-up menus, such as ACL presets, and Qt's own actions.
         EXPECT_TRUE(action->shortcut().isEmpty()) << qPrintable(action->text());
         EXPECT_TRUE(action->text().isEmpty() || parent->inherits("QMenu") || parent->inherits("QDockWidget"))
