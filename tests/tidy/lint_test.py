@@ -199,7 +199,7 @@ class Lint(unittest.TestCase):
             done = subprocess.run(["bash", self.root / ".ci/run"], env=self.environment, capture_output=True, text=True)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
             self.assertRegex(done.stdout, r"(?s)this was test --slow\nthis was test --applications ")
-            self.assertRegex(done.stdout, r"(?s)this was .ci/includes .*\d+ s +Linting\n.*\d+ s +Total")
+            self.assertRegex(done.stdout, r"(?s)this was test .*\d+ s +Linting\n.*\d+ s +Total")
 
         for part, status, present, absent in (("checks", 1, ".ci/includes", "test"), ("tests", 0, "test", ".ci/includes")):
             done = subprocess.run(["bash", self.root / ".ci/run", part], env=self.environment, capture_output=True, text=True)
