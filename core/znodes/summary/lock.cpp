@@ -49,11 +49,16 @@ std::vector<Contender> contendersIn(const Names& names, const std::string& path)
         const LockNaming* const naming = lockNamingOf(each.prefix);
         if (naming != nullptr || assumed != nullptr) contenders.push_back({each, naming ? naming : assumed});
     }
+
+    // Curator gives the read lock of a writer the same number as its write lock.
+    for (std::size_t index = 1; index < contenders.size(); ++index)
+        if (contenders[index - 1].number == contenders[index].number && contenders[index - 1].naming->shared)
+            std::swap(contenders[index - 1], contenders[index]);
     return contenders;
 }
 
-// Returns the reason why the clients may not agree with the order of the sequence numbers, if there is one.
-Sentence orderWarning(const std::vector<Contender>& all) {
+// The summary names a holder only if one recipe explains all children. Otherwise this returns the reason.
+Sentence orderWarning(const std::vector<Contender>& all, std::size_t children) {
     const auto overflowed = [](const Contender& each) { return each.number < 0 || each.number == INT32_MAX; };
     const auto foreign = [&](const Contender& each) {
         return each.naming->library != all[0].naming->library;
@@ -65,6 +70,10 @@ Sentence orderWarning(const std::vector<Contender>& all) {
     if (std::ranges::any_of(all, foreign))
         return Core::tr("The contenders use different naming schemes. Clients may ignore each other, so more "
                         "than one may act as the holder.");
+    if (all.size() < children)
+        return Core::tr("Children that are not contenders: %1. They may belong to another recipe, or block "
+                        "the contenders, so the holder is unknown.",
+                        children - all.size());
     return {};
 }
 
@@ -143,7 +152,7 @@ std::optional<Summary> summariseLock(Reader& reader, const std::string& path) {
     if (all.empty() || all.size() * 2 < names->size()) return std::nullopt;
 
     const LockNaming& naming = *all.front().naming;
-    const Sentence doubt = orderWarning(all);
+    const Sentence doubt = orderWarning(all, names->size());
     const LockLine line = readLockLine(reader, path, all, !doubt.empty());
     const bool distinctive = all.front().name.starts_with("_c_") || naming.marker.starts_with("__");
     if (!distinctive && line.ephemeral == 0 && line.persistent > 0) return std::nullopt;

@@ -2,6 +2,9 @@
 #include "formats/packing.h"
 #include "summary_tree.h"
 
+#include <map>
+#include <random>
+
 namespace zk::summary {
 
 namespace {
@@ -72,6 +75,38 @@ TEST(LockSummary, NamesNoHolderIfLibrariesAreMixed) {
     SummaryTree tree;
     addContenders(tree, {"a__lock__0000000001", "_c_1-lock-0000000002"});
     EXPECT_EQ(column(tree.at("/x"), "state"), "?|?");
+}
+
+// The model is Curator's read-write lock: a writer that holds the lock may also take the read lock.
+TEST(LockSummary, StatesOnlyWhatTheClientsReallyHold) {
+    for (unsigned seed = 1; seed <= 200; ++seed) {
+        std::mt19937 random(seed);
+        SummaryTree tree;
+        std::map<std::string, bool> holds;
+        const auto add = [&](const char* marker, int number, bool isHeld) {
+            const std::string path = tree::sequential("/x/_c_" + std::to_string(random()) + marker, number);
+            tree.add(path, "", number + 1);
+            holds[path] = isHeld;
+        };
+
+        bool followsWriter = false;
+        for (int number = 0, count = 1 + int(random() % 4); number < count; ++number) {
+            const bool writes = random() % 2 == 0;
+            add(writes ? "-__WRIT__" : "-__READ__", number, writes ? number == 0 : !followsWriter);
+            if (writes && number == 0 && random() % 2 == 0) add("-__READ__", number, true);
+            followsWriter = followsWriter || writes;
+        }
+        const bool hasOtherRecipe = random() % 4 == 0;
+        if (hasOtherRecipe) tree.add("/x/leases/_c_1-lease-0000000000", "", 99);
+
+        const Summary summary = tree.at("/x");
+        EXPECT_EQ(fact(summary, "holder") == "?", hasOtherRecipe) << "seed " << seed;
+        for (const Row& row : summary.tables.at(0).rows) {
+            const Cell& state = row.cells.at(1);
+            if (state == unknownCell()) continue;
+            EXPECT_EQ(state.tone == Tone::Good, holds.at(row.path)) << "seed " << seed;
+        }
+    }
 }
 
 TEST(LockSummary, SolrBreaksATieByName) {
