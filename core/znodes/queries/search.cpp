@@ -100,7 +100,7 @@ bool Search::wantsValue(const std::string& path) {
 
 void Search::valueRead(const std::string& path, const Result<client::Data>& data) {
     if (!data) return refused(acts::OperationType::Read, path, data.error());
-    if (data->bytes) return lookAtValue(path, *data->bytes, data->stat);
+    if (data->bytes) return lookAtValue(path, *data);
     ++report_.scope.searched;
 }
 
@@ -141,7 +141,8 @@ void Search::refused(acts::OperationType operationType, const std::string& path,
     report_.stage = Stage::Failed;
 }
 
-void Search::lookAtValue(const std::string& path, const std::string& value, const jute::Stat& stat) {
+void Search::lookAtValue(const std::string& path, const client::Data& data) {
+    const std::string& value = data.bytes.value();
     report_.bytes += static_cast<std::int64_t>(value.size());
     if (scheduling::isStopped(stopped_)) return;
 
@@ -149,7 +150,10 @@ void Search::lookAtValue(const std::string& path, const std::string& value, cons
     if (!excerpt) return report_.scope.unreadable.add(path, excerpt.error().sentence());
 
     ++report_.scope.searched;
-    if (*excerpt) hit({path, false, std::move(excerpt->value()), stat.mtime, writes::revisionOf(stat)});
+    if (!*excerpt) return;
+
+    if (query_.onValueMatch) query_.onValueMatch(path, data);
+    hit({path, false, std::move(excerpt->value()), data.stat.mtime, writes::revisionOf(data.stat)});
 }
 
 void Search::hit(Hit one) {

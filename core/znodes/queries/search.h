@@ -36,6 +36,8 @@ class Search : public std::enable_shared_from_this<Search> {
         bool reportsListings = false;
         // If this is not empty, only these subtrees of `root` are searched. They need not exist.
         std::vector<std::string> subtrees = {};
+        // If set, it receives each value that has matched, on the client's thread.
+        std::function<void(const std::string& path, const client::Data& value)> onValueMatch = {};
 
         bool limitsAge() const { return modifiedSinceMs || modifiedBeforeMs; }
         // Returns true if the search reads stats. A search for names alone is faster without them.
@@ -89,7 +91,7 @@ class Search : public std::enable_shared_from_this<Search> {
     void listed(const std::string& path, Result<client::Children>& children);
     void keepListing(const std::string& path, std::vector<std::string> names, NameListing::Kind kind);
     void refused(acts::OperationType operationType, const std::string& path, const Error& error);
-    void lookAtValue(const std::string& path, const std::string& value, const jute::Stat& stat);
+    void lookAtValue(const std::string& path, const client::Data& data);
     void hit(Hit one);
 
     const Query query_;

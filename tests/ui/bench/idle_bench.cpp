@@ -1,6 +1,6 @@
 // idle_bench: what the console costs while nobody does anything: the time to its first picture, and, with
 // three servers of its own and one connection, the processor time and the memory of an idle half minute.
-// It then tracks a subtree of 20,000 znodes, and measures the start and another idle period.
+// It then tracks a subtree of 20,000 znodes, and measures the start, another idle period, and a flood.
 //
 //   QT_QPA_PLATFORM=offscreen build/package/bin/idle_bench [--seconds 30] [--json]
 //
@@ -12,6 +12,7 @@
 #include "local/lab.h"
 #include "net/dialer.h"
 #include "tests/ui/bench/program.h"
+#include "tests/ui/support/heartbeat.h"
 #include "ui/tracking/models/tracking.h"
 #include "ui/tree/views/node_tree.h"
 
@@ -23,11 +24,12 @@
 #include <algorithm>
 #include <atomic>
 #include <ctime>
+#include <random>
 
 namespace viv::test {
 namespace {
 
-constexpr int kSettledMs = 5000, kStarts = 11;
+constexpr int kSettledMs = 5000, kStarts = 11, kServices = 200, kValues = 99;
 const QString kFirstPicture = QStringLiteral("first-picture"), kEmptyWindow = QStringLiteral("empty-window");
 
 double processorMs() {
@@ -149,7 +151,6 @@ double durationMs(const std::function<void()>& start, const std::function<bool()
 
 // Creates /config with 200 services, each of which has 99 values of about 100 bytes.
 void createConfiguration(Session& session) {
-    constexpr int kServices = 200, kValues = 99;
     const auto pending = std::make_shared<std::atomic<int>>(kServices);
     const auto create = [pending](zk::client::Client& client) {
         client.create("/config", "", zk::jute::openAcl(), zk::jute::CreateMode::Persistent, [](auto) {});
@@ -164,6 +165,33 @@ void createConfiguration(Session& session) {
         }
     };
     durationMs([&] { session.use(create); }, [&] { return *pending == 0; });
+}
+
+// Writes random values of /config, in batches, until `stopped` is set.
+void flood(zk::client::Client& client, std::minstd_rand random, const std::shared_ptr<std::atomic<bool>>& stopped) {
+    constexpr int kBatch = 100;
+    std::vector<zk::client::Op> ops;
+    for (int each = 0; each < kBatch; ++each) {
+        const std::string parent = "/config/service-" + std::to_string(random() % kServices);
+        const std::string path = parent + "/setting-" + std::to_string(random() % kValues);
+        ops.emplace_back(zk::client::SetDataOp{path, "size: " + std::to_string(random()), -1});
+    }
+    client.multi(std::move(ops), [&client, random, stopped](auto) {
+        if (!*stopped) flood(client, random, stopped);
+    });
+}
+
+void measureFlood(Console& console, int seconds, std::vector<Figure>& figures) {
+    const auto stopped = std::make_shared<std::atomic<bool>>(false);
+    Heartbeat heartbeat;
+    console.session()->use([stopped](zk::client::Client& client) { flood(client, {}, stopped); });
+    letPass(seconds * 1000);
+    *stopped = true;
+
+    const auto& changes = Tracking::of(*console.session()).subtrees().front()->timeline().changes();
+    figures.push_back({"flood: changes kept", double(changes.size()), 0, ""});
+    figures.push_back({"flood: longest freeze", heartbeat.longestMs(), 100, "ms"});
+    figures.push_back({"flood: processor time of a freeze", heartbeat.longestWorkMs(), 100, "ms"});
 }
 
 // The start includes opening the session for the watch, and writing the versions to disk.
@@ -209,6 +237,7 @@ std::vector<Figure> run(int seconds) {
                        zk::host::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0), 150,
                        "MB"});
     measureTracking(window.console, folder, seconds, figures);
+    measureFlood(window.console, seconds, figures);
     return figures;
 }
 

@@ -167,6 +167,20 @@ TEST_F(UnlockAndApply, ASaveNeedsTheButtonEachTime) {
     EXPECT_TRUE(refusesOtherWrites());
 }
 
+TEST_F(UnlockAndApply, TheCountMustBeTypedOnlyForSeveralZnodes) {
+    for (const bool isSeveral : {false, true}) {
+        desktop.window().tree().confirmDelete({isSeveral ? "/x" : "/app/b"});
+        ASSERT_TRUE(desktop.runUntil([&] { return desktop.dialog() != nullptr; }));
+        const Review& review = qobject_cast<ReviewDialog*>(desktop.dialog())->review();
+        ASSERT_TRUE(desktop.runUntil([&] { return review.canApply(); }));
+
+        EXPECT_EQ(review.count() > 1, isSeveral);
+        EXPECT_EQ(desktop.find("name") != nullptr, isSeveral);
+        EXPECT_EQ(desktop.find("unlock")->isEnabled(), !isSeveral);
+        desktop.press("Esc");
+    }
+}
+
 TEST_F(UnlockAndApply, AnUndoTakesTwoActions) {
     replaceValue("/app/a", "new");
     desktop.press("Ctrl+S");

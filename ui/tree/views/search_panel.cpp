@@ -3,6 +3,7 @@
 #include "client/typed_input.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
@@ -272,7 +273,12 @@ void SearchPanel::startOrStop() {
     start(*session_, query);
 }
 
-void SearchPanel::start(Session& session, const Search::Query& query) {
+void SearchPanel::start(Session& session, Search::Query query) {
+    ValueHistory* const history = &ValueHistory::of(session);
+    query.onValueMatch = guarded(history, [history](const std::string& path, const zk::client::Data& value) {
+        history->recordListed(path, value.bytes, value.stat);
+    });
+
     Results& results = results_.at(&session);
     delete results.search;
     results.rows->reset(query);

@@ -70,7 +70,7 @@ class SearchPanel : public QWidget {
     void makeLimits(QWidget* parent);
     QLayout* makeStatusRow();
     void startOrStop();
-    void start(Session& session, const Search::Query& query);
+    void start(Session& session, Search::Query query);
     void refreshActions();
     void tell();
     void open(const QModelIndex& index);

@@ -3,6 +3,7 @@
 #include "tests/ui/support/search_status.h"
 
 #include "tests/ui/support/reviews.h"
+#include "ui/changes/models/value_history.h"
 #include "ui/tree/models/search_results.h"
 #include "ui/tree/views/search_panel.h"
 #include "ui/tree/views/znode_mime_data.h"
@@ -79,6 +80,17 @@ TEST_F(FoundZnodes, StaySelectedWhenTheyAreSorted) {
     EXPECT_EQ(paths(), "/t/test-10 /t/test-2/test-1 /t/test-2");
     send("Ctrl+C");
     EXPECT_EQ(QGuiApplication::clipboard()->text(), u"/t/test-2\tname matches");
+}
+
+TEST_F(FoundZnodes, LeaveTheValuesThatTheyShowInTheHistory) {
+    setByOther("/t/test-10/keep", "host=db1");
+    child<QAbstractButton>("values", panel)->click();
+    EXPECT_EQ(search("db1"), "/t/test-10/keep");
+
+    setByOther("/t/test-10/keep", "host=db2");
+    const auto versions = ValueHistory::of(*console->session()).versionsOf("/t/test-10/keep");
+    ASSERT_EQ(versions.size(), 1U);
+    EXPECT_EQ(*versions.front().value, "host=db1");
 }
 
 TEST_F(FoundZnodes, OpenAtTheirMatchAndKeepTheSubtreeForTheNextSearch) {
