@@ -3,6 +3,7 @@
 #include "tree/acl.h"
 #include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/login.h"
 
@@ -46,7 +47,7 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     why->setWordWrap(true);
     user_->setObjectName(QStringLiteral("user"));
     password_->setObjectName(QStringLiteral("password"));
-    password_->setEchoMode(QLineEdit::Password);
+    setSecret(*password_);
     makeProblemText(*problem_);
     problem_->hide();
     auto* form = new QFormLayout;

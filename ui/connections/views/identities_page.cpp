@@ -3,6 +3,7 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
@@ -58,7 +59,7 @@ void IdentitiesPage::add(const QString& user, const QString& password) {
     made.user->setPlaceholderText(tr("user"));
     made.user->setAccessibleName(tr("User name for identity %1").arg(number));
     made.password->setObjectName(QStringLiteral("password"));
-    made.password->setEchoMode(QLineEdit::Password);
+    setSecret(*made.password);
     made.password->setPlaceholderText(tr("password"));
     made.password->setAccessibleName(tr("Password for identity %1").arg(number));
     auto* away = makeIconButton(QStringLiteral("close"), tr("Remove identity %1").arg(number), line);

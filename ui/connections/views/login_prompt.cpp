@@ -1,6 +1,7 @@
 #include "ui/connections/views/login_prompt.h"
 
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 
 #include <QApplication>
@@ -59,7 +60,7 @@ LoginPrompt::LoginPrompt(const Connection& connection, const QString& reason,
     for (const Field& field : fields) {
         auto* edit = fields_[field.name] = new QLineEdit;
         edit->setObjectName(QStringLiteral("secret"));
-        edit->setEchoMode(QLineEdit::Password);
+        setSecret(*edit);
         edit->setAccessibleName(field.label);
         form->addRow(new QLabel(field.label), edit);
     }

@@ -5,6 +5,7 @@
 #include "ui/common/views/file_choice.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/keyboard.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/jaas_import.h"
 
@@ -68,7 +69,7 @@ void SaslPage::describeFields() {
 
     method_->addItems({tr("No SASL"), tr("Password (DIGEST-MD5)"), tr("Kerberos with the ticket cache"),
                        tr("Kerberos with a keytab")});
-    password_->setEchoMode(QLineEdit::Password);
+    setSecret(*password_);
     ticketCache_->setPlaceholderText(tr("default: the cache that kinit uses"));
     service_->setPlaceholderText(tr("default: zookeeper; or a whole server principal"));
     service_->setToolTip(tr("With a service name, each server must have the principal SERVICE/HOST.\n"

@@ -1,6 +1,7 @@
 #include "ui/connections/views/tls_page.h"
 
 #include "ui/common/views/file_field.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 
 #include <QCheckBox>
@@ -30,11 +31,11 @@ TlsPage::TlsPage(QWidget* parent)
     on_->setObjectName(QStringLiteral("tlsOn"));
     verifyHost_->setObjectName(QStringLiteral("verifyHost"));
     password_->setObjectName(QStringLiteral("keyPassword"));
-    password_->setEchoMode(QLineEdit::Password);
+    setSecret(*password_);
     password_->setPlaceholderText(tr("only if the key is encrypted"));
     password_->setAccessibleName(tr("Key password"));
     trustPassword_->setObjectName(QStringLiteral("trustPassword"));
-    trustPassword_->setEchoMode(QLineEdit::Password);
+    setSecret(*trustPassword_);
     trustPassword_->setPlaceholderText(tr("PKCS12, JKS"));
     trustPassword_->setAccessibleName(tr("Trust store password"));
     files_->setObjectName(QStringLiteral("filesCertificates"));

@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/zoom.h"
 #include "ui/common/views/file_field.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/monitoring/views/monitor_settings_dialog.h"
 
 #include <QComboBox>
@@ -56,7 +57,7 @@ DownloadDialog::DownloadDialog(const std::vector<EnsembleHealth*>& connections,
     method_->addItem(tr("IP address (ip)"), QStringLiteral("ip"));
     user_->setObjectName(QStringLiteral("adminUser"));
     password_->setObjectName(QStringLiteral("adminPassword"));
-    password_->setEchoMode(QLineEdit::Password);
+    setSecret(*password_);
     folder_->setObjectName(QStringLiteral("snapshotFolder"));
     folder_->setPath(
         QDir::toNativeSeparators(QStandardPaths::writableLocation(QStandardPaths::DownloadLocation)));

@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/keyboard.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/labs/models/labs_model.h"
@@ -144,7 +145,7 @@ void LabSettingsDialog::showCurrent() {
     const auto setting = current.isValid() ? model_.at(current.row()) : LabSettingsModel::Setting();
     description_->setText(setting.description);
     value_->setEnabled(current.isValid());
-    value_->setEchoMode(setting.isSecret ? QLineEdit::Password : QLineEdit::Normal);
+    setSecret(*value_, setting.isSecret);
     value_->setText(setting.value);
     reset_->setEnabled(!setting.value.isEmpty());
 }

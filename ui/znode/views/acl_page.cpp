@@ -14,6 +14,7 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/page_layout.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 #include "ui/znode/views/acl_confirmation.h"
 #include "ui/znode/views/acl_table.h"
@@ -456,7 +457,7 @@ void AclPage::generateDigest() {
     auto* made = new QLineEdit(dialog);
     user->setObjectName(QStringLiteral("digestUser"));
     password->setObjectName(QStringLiteral("digestPassword"));
-    password->setEchoMode(QLineEdit::Password);
+    setSecret(*password);
     made->setReadOnly(true);
     made->setFont(fixedFont());
     made->setMinimumWidth(360);

@@ -4,6 +4,7 @@
 #include "ui/common/views/banner.h"
 #include "ui/common/views/check_table.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/common/views/secret_field.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/znode/views/acl_table.h"
@@ -12,6 +13,7 @@
 
 #include <QAccessible>
 #include <QLabel>
+#include <QLineEdit>
 #include <QStandardItemModel>
 #include <QTest>
 #include <QVBoxLayout>
@@ -144,6 +146,18 @@ TEST_F(ScreenReader, ACountdownIsNotRepeated) {
     for (const char* text : {"Retry in 10 s", "Retry in 9.5 s", "Connecting", "Retry in 20 s", "Expired"})
         changeText(label, text);
     EXPECT_EQ(takeAnnouncements(*label.parentWidget()), (Texts{"Retry in 10 s", "Connecting", "Expired"}));
+}
+
+TEST_F(ScreenReader, ASecretFieldOffersNoTextWhoseChangesCouldBeSpoken) {
+    QLineEdit field(&window);
+    for (const bool isSecret : {false, true, false, true}) {
+        setSecret(field, isSecret);
+        field.setText(QStringLiteral("hunter2"));
+        QAccessibleInterface& accessible = *QAccessible::queryAccessibleInterface(&field);
+        EXPECT_EQ(accessible.textInterface() == nullptr, isSecret);
+        EXPECT_EQ(bool(accessible.state().passwordEdit), isSecret);
+        EXPECT_EQ(accessible.text(QAccessible::Value) != field.text(), isSecret);
+    }
 }
 
 } // namespace
