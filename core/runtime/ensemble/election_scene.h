@@ -128,6 +128,7 @@ class ElectionScene {
     std::map<Sid, client::Address> unidentified; // See recording::Recorded::unidentified.
     std::set<std::pair<Sid, Sid>> cuts;          // (from, to): `to` receives nothing from `from`.
     std::map<SessionId, SceneSession> sessions;
+    std::size_t mostLogEntries = SceneLog::kMostEntries; // Each log lists this many of its latest entries.
 
     // Returns the server's ID. If that is unknown, returns the part of its address that distinguishes it,
     // such as "zk-a" or ":2182". No two servers have the same name.

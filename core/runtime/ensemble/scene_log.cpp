@@ -61,8 +61,8 @@ void unlistOldestEntries(SceneLog& log, std::size_t kept) {
 // Applies events to the log of one server. It lives only as long as one call to the scene.
 class LogTracker {
   public:
-    LogTracker(const std::map<ServerKey, SceneServer>& servers, SceneServer& server)
-        : servers_(servers), server_(server), log_(server.log) {}
+    LogTracker(const ElectionScene& scene, SceneServer& server)
+        : servers_(scene.servers), mostEntries_(scene.mostLogEntries), server_(server), log_(server.log) {}
 
     // Makes the log end at this zxid, which the server itself has reported.
     void endAt(Zxid zxid) {
@@ -247,8 +247,7 @@ class LogTracker {
     void fillWithZxids(Zxid last) {
         const Zxid previous = lastEntryOf(log_);
         Zxid next = previous.epoch() == last.epoch() ? previous.next() : Zxid(last.epoch(), 1);
-        if (log_.entries.empty() ||
-            last.value - next.value >= static_cast<std::int64_t>(SceneLog::kMostEntries)) {
+        if (log_.entries.empty() || last.value - next.value >= static_cast<std::int64_t>(mostEntries_)) {
             unlistOldestEntries(log_, 0);
             log_.hasEarlier = log_.hasEarlier || last.counter() > 1;
             next = last;
@@ -260,17 +259,18 @@ class LogTracker {
 
     // Call this after appending entries. `previous` was the last entry before them.
     void entriesAdded(Zxid previous) {
-        unlistOldestEntries(log_, SceneLog::kMostEntries);
+        unlistOldestEntries(log_, mostEntries_);
         if (!isSynchronising()) return;
 
         std::vector<Zxid>& added = log_.sync.value().added;
         for (const LogEntry& entry : log_.entries)
             if (entry.zxid > previous) added.push_back(entry.zxid);
-        if (added.size() > SceneLog::kMostEntries)
-            added.erase(added.begin(), added.end() - static_cast<std::ptrdiff_t>(SceneLog::kMostEntries));
+        if (added.size() > mostEntries_)
+            added.erase(added.begin(), added.end() - static_cast<std::ptrdiff_t>(mostEntries_));
     }
 
     const std::map<ServerKey, SceneServer>& servers_;
+    const std::size_t mostEntries_;
     SceneServer& server_;
     SceneLog& log_;
 };
@@ -284,7 +284,7 @@ bool isSyncMethod(jute::PacketType type) {
 
 void ElectionScene::startLog(Sid sid) {
     SceneServer& server = servers.at(sid);
-    LogTracker tracker(servers, server);
+    LogTracker tracker(*this, server);
     const bool isKnown = !server.inferred || server.phase > Phase::Election;
     tracker.endAt(isKnown ? server.zxid.value_or(kUnknownZxid) : kUnknownZxid);
     if (server.phase == Phase::Broadcast && server.zxid) tracker.commitUpTo(*server.zxid);
@@ -292,7 +292,7 @@ void ElectionScene::startLog(Sid sid) {
 
 // This runs before the event changes the server's state and phase.
 void ElectionScene::trackLog(SceneServer& server, const trace::Event& event) {
-    LogTracker tracker(servers, server);
+    LogTracker tracker(*this, server);
     if (const auto* const logged = event.as<trace::Logged>()) {
         tracker.append(logged->zxid);
         for (auto& [sid, each] : servers) // Another server may have crashed before it reported this entry.
@@ -307,7 +307,7 @@ void ElectionScene::trackLog(SceneServer& server, const trace::Event& event) {
         if (const auto learner = servers.find(sent->to);
             isSyncMethod(sent->type) && learner != servers.end()) {
             if (isTransactionZxid(sent->zxid)) tracker.extendTo(sent->zxid);
-            LogTracker(servers, learner->second).startSync(sent->type, event.server, sent->zxid);
+            LogTracker(*this, learner->second).startSync(sent->type, event.server, sent->zxid);
         } else if (const auto& sync = server.log.sync; sent->type == jute::PacketType::Ack && sync) {
             // A learner acknowledges nothing before it has logged the transactions of a DIFF.
             if (isTransactionZxid(sync->zxid)) tracker.extendTo(sync->zxid);
@@ -344,7 +344,7 @@ void ElectionScene::shareCommitsWithLeader(const SceneServer& learner) {
     SceneServer& leader = found->second;
     if (leader.state != ServerState::Leading || leader.epoch != learner.zxid->epoch()) return;
 
-    LogTracker tracker(servers, leader);
+    LogTracker tracker(*this, leader);
     tracker.extendTo(*learner.zxid);
     const LogEntries& entries = learner.log.entries;
     const auto last = std::find_if(entries.rbegin(), entries.rend(), std::mem_fn(&LogEntry::committed));

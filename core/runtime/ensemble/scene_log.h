@@ -36,7 +36,7 @@ struct LogSync {
 };
 
 struct SceneLog {
-    // Only this many entries are kept.
+    // The default of ElectionScene::mostLogEntries.
     static constexpr std::size_t kMostEntries = 24;
 
     std::vector<LogEntry> entries; // The entries are in zxid order.

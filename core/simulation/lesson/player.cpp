@@ -334,7 +334,7 @@ Result<void> Player::await(const Step& step) {
 void Player::finishTurn(const Turn& turn) {
     const bool isReal = on_.ensemble->timeline() == nullptr;
     const auto meetsNextGoal = [&] {
-        return goalsMet_ < turn.goals.size() && monitor_->holds(turn.goals[goalsMet_].when);
+        return goalsMet_ < turn.goals.size() && monitor_->meetsGoal(turn.goals[goalsMet_].when);
     };
 
     // A wait on real servers ends early once the next goal has held for a while.
@@ -346,8 +346,8 @@ void Player::finishTurn(const Turn& turn) {
     }
     if (isReal) awaitStartedServers();
 
-    while (meetsNextGoal())
-        ++goalsMet_;
+    for (; meetsNextGoal(); ++goalsMet_)
+        monitor_->beginGoal();
     monitor_->endTurn();
 }
 

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <atomic>
 #include <condition_variable>
+#include <cstdint>
 #include <deque>
 #include <mutex>
 #include <optional>
@@ -54,6 +55,7 @@ inline bool isIdle(const Step& step) {
 class Player::StepMonitor : public ensemble::Observer {
   public:
     StepMonitor(const ServerCounts& seats, ensemble::Timeline* timeline) : timeline_(timeline) {
+        scene_.mostLogEntries = INT32_MAX; // A condition may ask for any entry, however old.
         for (const Sid sid : seats.all()) {
             ensemble::Seat seat;
             seat.observer = sid > seats.servers;
@@ -129,11 +131,22 @@ class Player::StepMonitor : public ensemble::Observer {
         return unmet(all, situation());
     }
 
-    // Returns true if the conditions are met after all the events received so far.
-    bool holds(const std::vector<Condition>& all) {
+    // Returns true if the conditions of a goal are met after all the events received so far. They see all
+    // output and messages from the turn of the last beginGoal() on, or else from the first turn on.
+    bool meetsGoal(const std::vector<Condition>& all) {
         const std::lock_guard lock(mutex_);
         readAll();
-        return unmet(all, situation()).empty();
+        if (!goalFrom_) goalFrom_ = earlyFrom_;
+        for (const Message& message : stepMessages_)
+            addOnce(goalMessages_, message);
+        return unmet(all,
+                     {scene_, std::span(transcript_).subspan(*goalFrom_), situation().passed, goalMessages_})
+            .empty();
+    }
+    void beginGoal() {
+        const std::lock_guard lock(mutex_);
+        goalFrom_.reset();
+        goalMessages_.clear();
     }
     // Output that arrives after this call counts for the next turn.
     void endTurn() {
@@ -216,12 +229,13 @@ class Player::StepMonitor : public ensemble::Observer {
     std::deque<std::variant<trace::Event, std::size_t>> unread_; // A number is a new size of transcript_.
     ensemble::ElectionScene scene_;                              // The state after all events read so far.
     ClientTracker tracker_;
-    std::vector<Message> allMessages_, stepMessages_, previousMessages_;
+    std::vector<Message> allMessages_, stepMessages_, previousMessages_, goalMessages_;
     std::vector<TranscriptLine> transcript_;
     std::size_t stepFrom_ = 0;       // The index in transcript_ at which this step starts.
     std::size_t earlyFrom_ = 0;      // The index in transcript_ at which Situation::earlyTranscript starts.
     std::size_t transcriptRead_ = 0; // The number of entries in transcript_ that have left the queue.
-    std::optional<std::size_t> turnEnd_; // The size of transcript_ when the latest turn ended.
+    std::optional<std::size_t> turnEnd_;  // The size of transcript_ when the latest turn ended.
+    std::optional<std::size_t> goalFrom_; // The index in transcript_ from which output counts for a goal.
     Instant latest_{}, since_{}, messagesFrom_{};
     const std::vector<Condition>* until_ = nullptr;
     bool met_ = false, heldBefore_ = false, queuesOutput_ = false;

@@ -109,6 +109,53 @@ TEST(Marking, IgnoresTheBriefStatesOfAnElection) {
               "0 1");
 }
 
+TEST(Marking, FindsALogEntryAfterAnyNumberOfLaterWrites) {
+    for (unsigned seed = 1; seed <= 10; ++seed) {
+        std::mt19937 random(seed);
+        const std::string text = "title: T\nseed: " + std::to_string(seed) + R"(
+steps:
+  - title: S
+    setup: [start all, "A@3: create /x", "A: create /y"]
+    goals:
+      - {text: Keep it, when: [2 is CRASHED, 1 has logged /y, 1 has committed /y]}
+      - {text: Lose it, when: 1 has not logged /y}
+    allow: [crash, start, "A: set /x 1"]
+)";
+        std::vector<std::string> lines(10 + random() % 70, "A: set /x 1");
+        lines.insert(lines.begin() + std::ptrdiff_t(random() % lines.size()), "crash 1");
+        lines.insert(lines.end(), {"start 1", "crash 2"});
+        EXPECT_EQ(markOf(lines, text), "1 " + std::to_string(lines.size())) << "seed " << seed;
+    }
+}
+
+TEST(Marking, SeesAllOutputAndMessagesSinceThePreviousGoal) {
+    for (unsigned seed = 1; seed <= 40; ++seed) {
+        std::mt19937 random(seed);
+        const std::vector<std::string> choices{"A: get /x", "wait", "A: set /x 1", "A: ls /"};
+        std::vector<std::string> lines{"crash 1"};
+        for (auto left = random() % 5; left > 0; --left)
+            lines.push_back(choices[random() % choices.size()]);
+        lines.emplace_back("start 1");
+        const bool hasWritten = std::ranges::count(lines, "A: set /x 1") > 0;
+
+        const auto meets = [&](const std::string& condition) {
+            return markOf(lines, R"(title: T
+steps:
+  - title: S
+    setup: [start all, "A@3: create /x", "B@2: get -w /x"]
+    allow: [crash, start, "A: get /x", "A: set /x 1", "A: ls /"]
+    goals:
+      - {text: First, when: 1 is CRASHED}
+      - {text: Second, when: [1 is FOLLOWING, )" +
+                                     condition + "]}")
+                .starts_with("2 ");
+        };
+        EXPECT_EQ(meets("B receives nothing"), !hasWritten) << testing::PrintToString(lines);
+        EXPECT_EQ(meets("B receives NodeDataChanged"), hasWritten) << testing::PrintToString(lines);
+        EXPECT_EQ(meets("3 has sent PROPOSAL to 2"), hasWritten) << testing::PrintToString(lines);
+    }
+}
+
 TEST(Marking, RejectsWhatTheExerciseDoesNotAllow) {
     for (const char* line : {"pause 3", "crash 2 3", "crash all", "isolate 2 3", "isolate all", "split 3",
                              "A: create /y", "A: cp -r / /copy", "create /x"})
