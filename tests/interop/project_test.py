@@ -174,6 +174,14 @@ class Matching(ProjectCase):
         self.assertNotIn("Warning", self.ensemble("up").stderr)
         self.assertEqual(self.get("/app/colour"), "red")
 
+    def test_reset_deletes_nothing_if_the_seed_is_invalid(self):
+        self.ensemble("up")
+        self.viv("shell", "set", "/app/colour", "mine")
+        (self.directory / "more.json").write_text("{")
+        self.define(**{"import": ["seed=/app", "more.json"]})
+        self.assertIn("The lab was not reset", self.ensemble("reset", "--yes", status=1).stderr)
+        self.assertEqual(self.get("/app/colour"), "mine")
+
     def test_a_failed_import_is_repeated_but_overwrites_nothing(self):
         (self.directory / "more.json").write_text("{")
         self.define(**{"import": ["seed=/app", "more.json"]})

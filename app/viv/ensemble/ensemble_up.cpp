@@ -142,7 +142,7 @@ Result<void> checkNotHosted(const EnsembleArguments& arguments) {
                                     labSelector(arguments)));
 }
 
-Result<void> seedTemporaryLab(const ensemble::Ensemble& lab, const EnsembleArguments& arguments) {
+Result<void> seedTemporaryLab(ensemble::Ensemble& lab, const EnsembleArguments& arguments) {
     if (arguments.definition.imports.empty()) return {};
     if (auto ready = awaitQuorum(lab, kServingTimeout); !ready) return ready;
     return importFixtures(lab, arguments, true, std::cerr);

@@ -2,6 +2,7 @@
 
 #include "viv/shell/shell_loop.h"
 
+#include "ensemble/fault_injector.h"
 #include "net/clock.h"
 #include "net/dialer.h"
 #include "tree/path.h"
@@ -17,6 +18,26 @@
 namespace zk::viv {
 
 namespace {
+
+// Marks its sessions like the console's, so that the lab's history begins with the application's client 1.
+class ImportDialer final : public ensemble::Dialer {
+  public:
+    explicit ImportDialer(ensemble::FaultInjector* history) : history_(history) {}
+
+    std::shared_ptr<Connection> dial(client::Options options,
+                                     std::function<void(const client::Status&)> onStatus) override {
+        return dialer_->dial(std::move(options),
+                             [history = history_, onStatus](const client::Status& status) {
+                                 if (history != nullptr && status.session != 0)
+                                     history->markConsoleSession(status.session);
+                                 onStatus(status);
+                             });
+    }
+
+  private:
+    ensemble::FaultInjector* const history_;
+    const std::unique_ptr<ensemble::Dialer> dialer_ = net::makeDialer();
+};
 
 std::vector<std::string> importWords(const project::Import& source) {
     std::vector<std::string> words{"import", "--no-check",
@@ -92,8 +113,9 @@ void awaitImports(const ensemble::Ensemble& lab) {
         std::this_thread::sleep_for(kPollInterval);
 }
 
-Result<void> importFixture(const ensemble::EnsembleView& lab, const project::Import& source,
+Result<void> importFixture(ensemble::Ensemble& target, const project::Import& source,
                            const EnsembleArguments& arguments, bool overwrites, std::ostream& notices) {
+    const ensemble::EnsembleView lab = target.view();
     client::Options options;
     for (const ensemble::ServerView& server : lab.servers)
         if (server.serving && ensemble::isAwake(server.state))
@@ -112,8 +134,8 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const project::Imp
     Printer printer(out, warnings);
     int status = 0;
     {
-        const auto dialer = net::makeDialer();
-        status = ShellLoop(*dialer, options, true, printer).runWords(words);
+        ImportDialer dialer(target.faultInjector());
+        status = ShellLoop(dialer, options, true, printer).runWords(words);
     }
 
     // A test needs the znodes, even if the file does not record their sequence counters and quotas.
@@ -137,10 +159,10 @@ Result<void> importFixture(const ensemble::EnsembleView& lab, const project::Imp
 
 } // namespace
 
-Result<void> importFixtures(const ensemble::Ensemble& lab, const EnsembleArguments& arguments,
-                            bool overwrites, std::ostream& notices) {
+Result<void> importFixtures(ensemble::Ensemble& lab, const EnsembleArguments& arguments, bool overwrites,
+                            std::ostream& notices) {
     for (const project::Import& source : arguments.definition.imports)
-        if (auto imported = importFixture(lab.view(), source, arguments, overwrites, notices); !imported)
+        if (auto imported = importFixture(lab, source, arguments, overwrites, notices); !imported)
             return imported;
     if (!arguments.definition.imports.empty()) awaitImports(lab);
     return {};

@@ -14,7 +14,7 @@ namespace zk::viv {
 // --replace-acls, and otherwise --keep-acls. Prints warnings and the changes to `notices`. Fails if any znode
 // was not written, or with operation_canceled after Ctrl+C. Calls must not overlap, because each replaces the
 // handler of Ctrl+C.
-Result<void> importFixtures(const ensemble::Ensemble& lab, const EnsembleArguments& arguments,
-                            bool overwrites, std::ostream& notices);
+Result<void> importFixtures(ensemble::Ensemble& lab, const EnsembleArguments& arguments, bool overwrites,
+                            std::ostream& notices);
 
 } // namespace zk::viv

@@ -146,6 +146,23 @@ void resumeIfBackgroundChild(const EnsembleArguments& arguments) {
     (void)startProjectLab(arguments, differences ? differences->change : ensemble::LabChange(), nullptr);
 }
 
+// Imports the seed into a temporary lab of the same definition, so that a mistake in it costs no data.
+Result<void> trySeed(const EnsembleArguments& arguments) {
+    if (arguments.definition.imports.empty()) return {};
+
+    EnsembleArguments trial;
+    trial.project = arguments.project;
+    trial.definition = project::withoutPorts(arguments.definition);
+    project::applyDefinition(trial.definition, trial.lab);
+    trial.lab.data = ensemble::LabOptions::Data::Temporary;
+    trial.lab.clientPort = 0;
+
+    CommandLab lab(trial);
+    const auto imported = lab.start(true);
+    lab.stop();
+    return imported;
+}
+
 // Deletes the znodes, or the whole lab if it cannot be changed to match the definition.
 Result<void> clearProjectLab(EnsembleArguments& arguments, bool deletesLab) {
     if (!deletesLab) return wipeSelectedLab(arguments);
@@ -185,6 +202,9 @@ int resetProject(EnsembleArguments arguments) {
     resumeIfBackgroundChild(arguments);
     const auto differences = project::compareLab(arguments.lab);
     if (!differences) return fail(differences.error().message());
+
+    if (const auto valid = trySeed(arguments); !valid)
+        return fail(valid.error().message() + "\nThe lab was not reset, and keeps its znodes.");
 
     const bool deletesLab = !differences->conflicts.empty();
     const std::string preview =

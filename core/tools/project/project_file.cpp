@@ -197,6 +197,13 @@ Error mistakesError(const std::string& file, std::string_view text, std::vector<
     return makeError(Sentence::data(joinWith(lines, "\n")));
 }
 
+constexpr const char* kMisspeltProjectFile = "vivarium.yml";
+
+bool hasEntry(const std::filesystem::path& directory, const char* name) {
+    std::error_code ignored;
+    return std::filesystem::exists(std::filesystem::symlink_status(directory / name, ignored));
+}
+
 } // namespace
 
 bool isSharedDirectory(const std::filesystem::path& directory) {
@@ -211,8 +218,8 @@ std::optional<std::string> findProject(const std::string& start) {
     std::error_code ignored;
     for (auto directory = std::filesystem::canonical(pathOf(start), ignored); !directory.empty();
          directory = directory.parent_path()) {
-        const auto file = std::filesystem::symlink_status(directory / kProjectFile, ignored);
-        if (std::filesystem::exists(file) && !isSharedDirectory(directory)) return pathText(directory);
+        const bool hasFile = hasEntry(directory, kProjectFile) || hasEntry(directory, kMisspeltProjectFile);
+        if (hasFile && !isSharedDirectory(directory)) return pathText(directory);
         if (directory == directory.parent_path()) break;
     }
     return std::nullopt;
@@ -234,6 +241,10 @@ bool isValidName(std::string_view name) {
 
 Result<Definition> readProjectFile(const std::string& directory) {
     const std::string file = pathText(pathOf(directory) / kProjectFile);
+    if (!hasEntry(pathOf(directory), kProjectFile) && hasEntry(pathOf(directory), kMisspeltProjectFile))
+        return makeError(Core::tr("The project file must be named %1. Rename %2.", kProjectFile,
+                                  withoutControls(pathText(pathOf(directory) / kMisspeltProjectFile))));
+
     std::error_code ignored;
     if (!isInside(pathOf(file), pathOf(directory)) ||
         !std::filesystem::is_regular_file(pathOf(file), ignored))

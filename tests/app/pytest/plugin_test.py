@@ -73,8 +73,8 @@ def test_a_znode_survives_the_leader(zookeeper, client):
     assert client.retry(client.exists, "/lock")
 
 
-def test_a_failure_shows_the_last_requests(pytester):
-    pytester.makepyfile("""
+def test_a_failure_shows_the_last_requests_without_those_of_the_seed(pytester, project):
+    file = pytester.makepyfile("""
         from kazoo.client import KazooClient
 
         def test_fails(zookeeper):
@@ -85,7 +85,7 @@ def test_a_failure_shows_the_last_requests(pytester):
         def test_passes(zookeeper):
             pass
     """)
-    result = pytester.run(*PYTEST, "-rA")
+    result = pytester.run(*PYTEST, "-rA", file.rename(project / file.name))
     result.assert_outcomes(passed=1, failed=1)
     result.stdout.re_match_lines([".* Last ZooKeeper requests .*", ".* client 1  exists /missing +NoNode"])
     assert result.stdout.str().count("Last ZooKeeper requests") == 1

@@ -36,6 +36,7 @@ bool RequestRows::matches(const RequestRecord& record) const {
     if (record.type == RequestRecord::Type::Gap) return true; // The missing records might have matched.
     if (record.client < 0 && !filter_.showsConsole) return false;
     if (filter_.session != 0 && record.session != filter_.session) return false;
+    if (record.type == RequestRecord::Type::Expired) return true; // It may have deleted matching znodes.
     if (filter_.writesOnly && !zk::ensemble::changesZnodes(record.op)) return false;
 
     const auto hasText = [&](int column) {

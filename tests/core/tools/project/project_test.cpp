@@ -181,6 +181,12 @@ TEST_F(ProjectFile, TheNearestFileCountsUnlessAllUsersShareItsDirectory) {
     EXPECT_EQ(findProject((shop / "seed").string()), root.string());
 }
 
+TEST_F(ProjectFile, TheOtherExtensionOfYamlIsReportedInsteadOfIgnored) {
+    write(shop / "vivarium.yml", "servers: 5");
+    EXPECT_EQ(findProject(shop.string()), shop.string());
+    EXPECT_NE(readProjectFile(shop.string()).error().message().find("Rename"), std::string::npos);
+}
+
 TEST_F(ProjectFile, OptionsOverrideTheFile) {
     Definition commandLine;
     commandLine.servers = 1;

@@ -105,7 +105,8 @@ TEST_F(RequestsWindow, ARowLeadsToItsZnodeAndToItsClientsFaults) {
     ASSERT_NE(dialog, nullptr);
     ASSERT_TRUE(wait([&] { return child<QPushButton>("applyFault", dialog)->isEnabled(); }));
     press("applyFault");
-    EXPECT_TRUE(shows("1 expired\n"));
+    child<QLineEdit>("requestFilter")->setText(QStringLiteral("/lock"));
+    EXPECT_TRUE(shows("1 expired\n")) << "A filter does not hide an expiry.";
     EXPECT_EQ(clients().at(1).details.toStdString(), "its session expired");
     EXPECT_FALSE(child<QPushButton>("expireClient")->isEnabled());
 }
