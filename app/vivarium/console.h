@@ -45,6 +45,7 @@ class Console : public QObject {
 
     const Choices& choices() const { return choices_; }
     std::shared_ptr<const zk::ensemble::DeploymentFinder> finder() const { return ports_.finder; }
+    const zk::health::PollLocalServer& localServerPoller() const { return ports_.pollLocalServer; }
     Settings& settings() { return settings_; }
     Connections& saved() { return saved_; }
     OpenLabs& openLabs() { return openLabs_; }

@@ -16,6 +16,7 @@
 #include "ui/labs/views/fault_bar.h"
 #include "ui/labs/views/log_panel.h"
 #include "ui/lessons/views/lesson_menu.h"
+#include "ui/lessons/views/own_ensemble_dialog.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/directory_pages.h"
 #include "ui/operate/views/ensemble_pages.h"
@@ -208,6 +209,12 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
     CommandSet{*this, MenuSection::FileOpen}.add("recording.open", tr("Open a recording…"), "folder", {},
                                                  openRecording, [this] { return classroom_ == nullptr; });
 
+    CommandSet{*this, MenuSection::FileOpen}.add("lesson.open", tr("Open a lesson file…"), nullptr, {},
+                                                 [this] {
+                                                     showWorkspace(&classroom());
+                                                     classroom().findChild<LessonMenu*>()->askForFile();
+                                                 });
+
     connect(&browse_->welcome(), &Welcome::openRecordingAsked, this, openRecording);
     connect(&browse_->welcome(), &Welcome::classroomAsked, this, [this, &model] {
         const QStringList finished = classroom().findChild<LessonMenu*>()->files().finished();
@@ -233,6 +240,8 @@ ClassroomPage& ConsoleWindow::createClassroom(ClassroomModel& model) {
 
     auto* lessons = classroom_->findChild<LessonMenu*>();
     lessons->files().storeIn(console_.settings().file());
+    connect(lessons, &LessonMenu::ownEnsembleChosen, this,
+            [this] { (new OwnEnsembleDialog(console_.localServerPoller(), this))->show(); });
     connect(this, &MainWindow::searchOpening, lessons, [this, lessons](std::vector<Command>& entries) {
         lessons->addSearchEntries(entries, [this] { showWorkspace(classroom_); });
     });
@@ -258,6 +267,13 @@ void ConsoleWindow::replayElection(const OpenLab* lab, std::optional<zk::Instant
 }
 
 void ConsoleWindow::playRecording(const QString& file, const QString& screenshot) {
+    const bool isLesson =
+        file.endsWith(u".yaml", Qt::CaseInsensitive) || file.endsWith(u".yml", Qt::CaseInsensitive);
+    if (isLesson && screenshot.isEmpty()) {
+        showWorkspace(&classroom());
+        return classroom().findChild<LessonMenu*>()->openFile(file);
+    }
+
     RecordingMenu& records = classroom().recordingMenu();
     if (!screenshot.isEmpty()) {
         connect(&records, &RecordingMenu::opened, this, [this, &records, screenshot] {

@@ -23,7 +23,8 @@ class ConsoleWindow : public MainWindow {
     // Removes all tabs. The result restores them and the current workspace in another window, and must be
     // called while this one exists.
     std::function<void(ConsoleWindow&)> takeState();
-    // Opens a recording. If `screenshot` names a file, exports the recording's last moment to it.
+    // Opens a recording or a lesson file. If `screenshot` names a file, exports the recording's last moment
+    // to it.
     void playRecording(const QString& file, const QString& screenshot);
     // Saves a screenshot once the tree has loaded, the lab has a leader and the chart has some data.
     void takeScreenshot(const QString& file);

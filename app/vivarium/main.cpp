@@ -9,6 +9,7 @@
 #include "config/client_settings.h"
 #include "config/environment.h"
 #include "examine/examination.h"
+#include "examine/local_server.h"
 #include "host/host_signals.h"
 #include "host/quit.h"
 #include "lab/layout.h"
@@ -146,7 +147,7 @@ void describe(QCommandLineParser& parser) {
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addPositionalArgument(QStringLiteral("RECORDING"),
-                                 QStringLiteral("An election recording to open."),
+                                 QStringLiteral("An election recording, or a lesson file, to open."),
                                  QStringLiteral("[RECORDING]"));
     addOptions(parser);
 }
@@ -385,7 +386,7 @@ int main(int argc, char** argv) {
     const auto stage = zk::local::makeStage(zk::sim::openSimulation, stopRequestsFor(labs));
     viv::SystemKeychain keychain;
     viv::Console console(*stage, *dialer, choices,
-                         {&keychain, examiner.get(), monitors.get(), zk::launch::makeFinder()});
+                         {&keychain, examiner.get(), monitors.get(), zk::launch::makeFinder(), zk::examine::pollLocalServer});
     labs = &console.openLabs();
     QStringList savedIds;
     if (const QString wrong = findSaved(parser, console.saved(), savedIds); !wrong.isEmpty())

@@ -5527,10 +5527,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>端口 %1 上没有程序在监听。请启动该服务器；如果它已退出，请查看其日志。</translation>
     </message>
     <message>
-        <source>Nothing listens on port %1. Start that server. If it exits, give this command the zoo.cfg files, so that it can look for mistakes such as a duplicate myid.</source>
-        <translation>端口 %1 上没有程序在监听。请启动该服务器。如果它启动后退出，请把 zoo.cfg 文件传给本命令，以便查找 myid 重复之类的错误。</translation>
-    </message>
-    <message>
         <source>Port %1 accepts connections, but does not respond. Polling cannot decide whether that server is paused or only slow.</source>
         <translation>端口 %1 接受连接，但没有响应。轮询无法判断该服务器是已暂停还是只是很慢。</translation>
     </message>
@@ -8235,7 +8231,7 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>顺序计数器已溢出。竞争者按创建顺序显示，但客户端的排序可能不同。请在空闲时重建此节点。</translation>
     </message>
     <message>
-        <source>The first writer waits for the readers only if it uses kazoo's WriteLock. A plain Lock has the same name, and holds the lock already.</source>
+        <source>The first writer waits for the readers only if it uses kazoo&apos;s WriteLock. A plain Lock has the same name, and holds the lock already.</source>
         <translation>第一个写者只有在使用 kazoo 的 WriteLock 时才会等待读者。普通的 Lock 使用相同的名称，并且已经持有该锁。</translation>
     </message>
     <message>
@@ -13629,6 +13625,50 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>The selected changes would remove the key in line %1, which both values have. Also select the change that adds it, or the whole znode.</source>
         <translation>所选更改会删除第 %1 行的键，而两个值都有这个键。请同时勾选添加该键的更改，或勾选整个节点。</translation>
+    </message>
+    <message>
+        <source>%1 If that is another server of this ensemble, check that the two do not both have the myid %2.</source>
+        <translation>%1如果占用者是本集群的另一台服务器，请检查两者的 myid 是否都是 %2。</translation>
+    </message>
+    <message>
+        <source>Nothing listens on port %1. Start that server. If it exits, name each server by its zoo.cfg instead of its port, so that mistakes such as a duplicate myid can be found.</source>
+        <translation>端口 %1 上没有程序在监听。请启动该服务器。如果它退出了，请用 zoo.cfg 而不是端口来指定各台服务器，以便查找 myid 重复等错误。</translation>
+    </message>
+    <message>
+        <source>Three servers respond.</source>
+        <translation>三台服务器都有响应。</translation>
+    </message>
+    <message>
+        <source>One server leads, and two follow.</source>
+        <translation>一台服务器是 Leader，另外两台是 Follower。</translation>
+    </message>
+    <message>
+        <source>The leader is stopped.</source>
+        <translation>Leader 已停止。</translation>
+    </message>
+    <message>
+        <source>Another server takes over.</source>
+        <translation>另一台服务器接任 Leader。</translation>
+    </message>
+    <message>
+        <source>The first leader returns as a follower.</source>
+        <translation>原来的 Leader 以 Follower 身份重新加入。</translation>
+    </message>
+    <message>
+        <source>Solved. Two of three servers are a quorum, so the ensemble survived its leader.</source>
+        <translation>已完成。三台服务器中的两台即构成法定人数，因此失去 Leader 后集群仍能工作。</translation>
+    </message>
+    <message>
+        <source>%1 has no fixed client port. Add a line such as clientPort=2181.</source>
+        <translation>%1 没有固定的客户端端口。请添加一行，例如 clientPort=2181。</translation>
+    </message>
+    <message>
+        <source>The project file must be named %1. Rename %2.</source>
+        <translation>项目文件必须命名为 %1。请重命名 %2。</translation>
+    </message>
+    <message>
+        <source>Children that are not contenders: %1. They may belong to another recipe, or block the contenders, so the holder is unknown.</source>
+        <translation>不是竞争者的子节点：%1 个。它们可能属于另一种实现，也可能阻塞竞争者，因此持有者未知。</translation>
     </message>
 </context>
 <context>
@@ -20608,6 +20648,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>Open a recording…</source>
         <translation>打开录制文件…</translation>
     </message>
+    <message>
+        <source>Open a lesson file…</source>
+        <translation>打开课程文件…</translation>
+    </message>
 </context>
 <context>
     <name>viv::ContainersPage</name>
@@ -21912,10 +21956,6 @@ This lab runs in another process.</source>
         <translation>写入</translation>
     </message>
     <message>
-        <source>Read or write</source>
-        <translation>读取或写入</translation>
-    </message>
-    <message>
         <source>Finish the course</source>
         <translation>结束入门课</translation>
     </message>
@@ -21950,6 +21990,18 @@ This lab runs in another process.</source>
     <message>
         <source>Attempts (*.json)</source>
         <translation>作答文件 (*.json)</translation>
+    </message>
+    <message>
+        <source>Pause client %1</source>
+        <translation>暂停客户端 %1</translation>
+    </message>
+    <message>
+        <source>Resume client %1</source>
+        <translation>恢复客户端 %1</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
     </message>
 </context>
 <context>
@@ -24104,6 +24156,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Create a lesson file</source>
         <translation>新建课程文件</translation>
+    </message>
+    <message>
+        <source>Exercise: Run your own ensemble</source>
+        <translation>练习：运行您自己的集群</translation>
     </message>
 </context>
 <context>
@@ -26415,6 +26471,53 @@ Uses Qt %1.</source>
     <message>
         <source>Other connections</source>
         <translation>其他连接</translation>
+    </message>
+</context>
+<context>
+    <name>viv::OwnEnsembleDialog</name>
+    <message>
+        <source>Run your own ensemble</source>
+        <translation>运行您自己的集群</translation>
+    </message>
+    <message>
+        <source>Start three ZooKeeper servers on this machine, each with its own zoo.cfg. The exercise only reads their status.</source>
+        <translation>请在本机上启动三台 ZooKeeper 服务器，每台使用各自的 zoo.cfg。本练习只读取它们的状态。</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>&amp;Save the attempt…</source>
+        <translation>保存作答(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Client port %1, another port, or a zoo.cfg</source>
+        <translation>客户端端口 %1、其他端口或 zoo.cfg</translation>
+    </message>
+    <message>
+        <source>ZooKeeper configuration (*.cfg);;All files (*)</source>
+        <translation>ZooKeeper 配置 (*.cfg);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Save the attempt</source>
+        <translation>保存作答</translation>
+    </message>
+    <message>
+        <source>Attempts (*.json)</source>
+        <translation>作答文件 (*.json)</translation>
+    </message>
+    <message>
+        <source>Saved %1. Goals met: %2 of %3.</source>
+        <translation>已保存 %1。已达成的目标：%2 个，共 %3 个。</translation>
     </message>
 </context>
 <context>

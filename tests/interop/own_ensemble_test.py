@@ -21,7 +21,7 @@ class OwnEnsemble(unittest.TestCase):
                     expect("Nothing listens")
                     leader = ensemble.start_led_by_last()
                     expect(f"Stop the leader, which is on port {leader.client_port}.")
-                    self.assertIn("reported  2 of 5", lesson("grade", "own-ensemble", attempt).stdout)
+                    self.assertIn("Goals met: 2", lesson("grade", "own-ensemble", attempt).stdout)
                     leader.stop()
                     expect(f"Start the server on port {leader.client_port} again.")
                     leader.start()
@@ -30,7 +30,7 @@ class OwnEnsemble(unittest.TestCase):
                 finally:
                     watch.kill()
 
-            self.assertRegex(lesson("grade", "own-ensemble", attempt).stdout, "reported  5 of 5 .*Reported by the student")
+            self.assertRegex(lesson("grade", "own-ensemble", attempt).stdout, "reported .*Reported by the student.* Goals met: 5")
             self.assertIn("for another exercise", lesson("grade", "stale-read", attempt).stdout)
             # A session or a write would have increased the counter.
             self.assertRegex(peers.word(ensemble.leader().client_port, "srvr"), r"Zxid: 0x\d+00000000\n")
@@ -47,6 +47,7 @@ class OwnEnsemble(unittest.TestCase):
             ensemble.start_led_by_last(ensemble.servers[:2])
             ensemble[3].start()
             self.assertNotEqual(ensemble[3].process.wait(60), 0)
+            self.assertIn("do not both have the myid 2", ensemble[3].log_text())
             watched = lesson("watch", "--seconds", 1, *(server.config for server in ensemble.servers))
             self.assertEqual(watched.returncode, 1)
             self.assertIn(f"Duplicate myid: {ensemble[2].data}/myid and {ensemble[3].data}/myid both contain 2.", watched.stderr)

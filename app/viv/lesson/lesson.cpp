@@ -182,13 +182,16 @@ int runLesson(const LessonArguments& arguments) {
     return failed == 0 ? 0 : 1;
 }
 
-// The result for one file. A number that is unknown is empty.
+// The result for one file. A number is empty unless a replay has shown it.
 struct Grade {
-    std::string result = "invalid", goalsMet{}, actions{}, note{};
+    static constexpr std::string_view kInvalid = "invalid";
+    std::string_view result = kInvalid;
+    std::string goalsMet{}, actions{}, note{};
 };
 
 Grade reportedGrade(std::size_t goalsMet) {
-    return {"reported", std::to_string(goalsMet), "", "Reported by the student, and not verified."};
+    return {.result = "reported",
+            .note = fmt::format("Reported by the student, and not verified. Goals met: {}", goalsMet)};
 }
 
 Grade gradeAttempt(const lesson::Lesson& task, const std::string& file) {
@@ -216,7 +219,7 @@ int printGrades(const LessonArguments& arguments, std::size_t goals,
     int status = 0;
     for (const std::string& file : arguments.files) {
         const Grade grade = gradeOf(file);
-        if (grade.goalsMet.empty()) status = 1;
+        if (grade.result == Grade::kInvalid) status = 1;
 
         if (arguments.csv) {
             std::cout << fmt::format("{},{},{},{},{},{}\r\n", health::csvTextField(file), grade.result,
@@ -232,7 +235,7 @@ int printGrades(const LessonArguments& arguments, std::size_t goals,
 
 int gradeAttempts(const LessonArguments& arguments) {
     if (arguments.lesson == lesson::OwnEnsemble::kName)
-        return printGrades(arguments, lesson::OwnEnsemble::kGoals.size(), gradeReport);
+        return printGrades(arguments, lesson::OwnEnsemble::kGoalCount, gradeReport);
 
     const auto loaded = loadLesson(arguments.lesson);
     if (!loaded) return 1;

@@ -99,7 +99,7 @@ Parser::Done Parser::readDirectory(const Property& property, std::string ServerC
     if (property.notUtf8.empty()) {
         findWhatApacheLeft(property, directory);
     } else if (disk_.exists(property.notUtf8 + "/version-2") && !disk_.exists(name + "/version-2")) {
-        // Vivarium 0.1 used the raw bytes from zoo.cfg as the directory name.
+        // An existing directory may be named with the raw bytes from zoo.cfg.
         directory = property.notUtf8;
         warn(property,
              Core::tr("%1: using the existing data directory, whose name is in the file's original encoding",

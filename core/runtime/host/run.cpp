@@ -246,6 +246,10 @@ Result<void> Run::bindClients() {
 Result<std::unique_ptr<net::Listener>> Run::bindOwn(const config::Endpoint& at, const Sentence& port) {
     auto listener = net::Listener::open(loop_, config_.quorumListenOnAllIPs ? std::string() : at.host,
                                         at.port, 0, ofThisServer(port));
+    if (!listener && listener.error().code == boost::system::errc::address_in_use)
+        return Error{listener.error().code,
+                     Core::tr("%1 If that is another server of this ensemble, check that the two do not both have the myid %2.",
+                              listener.error().sentence(), *config_.self)};
     if (listener || listener.error().code != boost::system::errc::address_not_available) return listener;
     return Error{listener.error().code, foreignAddressProblem(config_, at.host)};
 }

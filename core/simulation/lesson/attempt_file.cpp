@@ -98,7 +98,7 @@ std::string reportText(std::size_t goalsMet) {
 Result<std::size_t> readReport(const std::string& file) {
     auto keys = readAttemptKeys(file, OwnEnsemble::kTitle);
     if (!keys) return keys.error();
-    return reportedGoalCount((*keys)["reportedGoals"], OwnEnsemble::kGoals.size());
+    return reportedGoalCount((*keys)["reportedGoals"], OwnEnsemble::kGoalCount);
 }
 
 } // namespace zk::lesson

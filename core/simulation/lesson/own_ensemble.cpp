@@ -1,17 +1,18 @@
 #include "lesson/own_ensemble.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::lesson {
 
 namespace {
 
+using health::LocalServer;
 using health::State;
 
-// These are in the order of OwnEnsemble::kGoals.
 enum class OwnGoal { Respond, Lead, Stop, TakeOver, Return, None };
 
-bool responds(const OwnServer& server) {
+bool responds(const LocalServer& server) {
     return server.state == State::NotServing || health::isServing(server.state);
 }
 
@@ -23,7 +24,7 @@ bool listSameServers(const config::ServerConfig& one, const config::ServerConfig
     });
 }
 
-Sentence conflictBetween(const OwnServer& one, const OwnServer& other) {
+Sentence conflictBetween(const LocalServer& one, const LocalServer& other) {
     if (one.port == other.port)
         return Core::tr("Two servers have the client port %1. Give each server its own clientPort.",
                         one.port);
@@ -44,16 +45,17 @@ Sentence conflictBetween(const OwnServer& one, const OwnServer& other) {
     return {};
 }
 
-Sentence problemOf(const OwnServer& server) {
+Sentence problemOf(const LocalServer& server) {
     switch (server.state) {
     case State::Down:
         if (server.config)
             return Core::tr(
                 "Nothing listens on port %1. Start that server, or read its log if it has exited.",
                 server.port);
-        return Core::tr("Nothing listens on port %1. Start that server. If it exits, give this command the "
-                        "zoo.cfg files, so that it can look for mistakes such as a duplicate myid.",
-                        server.port);
+        return Core::tr(
+            "Nothing listens on port %1. Start that server. If it exits, name each server by its zoo.cfg "
+            "instead of its port, so that mistakes such as a duplicate myid can be found.",
+            server.port);
     case State::NotResponding:
         return Core::tr(
             "Port %1 accepts connections, but does not respond. Polling cannot decide whether that "
@@ -99,8 +101,44 @@ Sentence likelyMistake(const OwnEnsemble::Servers& servers, std::optional<std::s
 
 } // namespace
 
-void OwnEnsemble::observe(const Servers& servers) {
+Sentence OwnEnsemble::goalText(std::size_t goal) {
+    switch (static_cast<OwnGoal>(goal)) {
+    case OwnGoal::Respond: return Core::tr("Three servers respond.");
+    case OwnGoal::Lead: return Core::tr("One server leads, and two follow.");
+    case OwnGoal::Stop: return Core::tr("The leader is stopped.");
+    case OwnGoal::TakeOver: return Core::tr("Another server takes over.");
+    case OwnGoal::Return: return Core::tr("The first leader returns as a follower.");
+    case OwnGoal::None: break;
+    }
+    return {};
+}
+
+Result<OwnEnsemble::Servers> OwnEnsemble::poll(const Names& names, const health::PollLocalServer& pollOne) {
+    Servers servers;
+    for (std::size_t index = 0; index < servers.size(); ++index) {
+        auto server = pollOne(names[index]);
+        if (!server) return server.error();
+        servers[index] = std::move(*server);
+    }
+    return servers;
+}
+
+void OwnEnsemble::observe(const Result<Servers>& polled) {
+    const Sentence adviceBefore = advice();
+    const std::size_t goalsBefore = goalsMet_;
+    pollError_ = polled ? Sentence() : polled.error().sentence();
+    if (polled) advance(*polled);
+
+    if (isSolved() || advice() == adviceBefore)
+        steadyAdvice_ = advice();
+    else if (goalsMet_ != goalsBefore)
+        steadyAdvice_ = {};
+}
+
+void OwnEnsemble::advance(const Servers& servers) {
+    if (!std::ranges::equal(servers, servers_, {}, &LocalServer::port, &LocalServer::port)) *this = {};
     servers_ = servers;
+
     const State state = servers_[leader_].state;
     const bool wasReplacedUnseen =
         static_cast<OwnGoal>(goalsMet_) == OwnGoal::Stop && state == State::Following && otherLeader();
@@ -112,7 +150,7 @@ void OwnEnsemble::observe(const Servers& servers) {
     while (meetsNextGoal())
         if (static_cast<OwnGoal>(++goalsMet_) == OwnGoal::Stop)
             leader_ = static_cast<std::size_t>(
-                std::ranges::find(servers_, State::Leading, &OwnServer::state) - servers_.begin());
+                std::ranges::find(servers_, State::Leading, &LocalServer::state) - servers_.begin());
 }
 
 std::optional<std::size_t> OwnEnsemble::otherLeader() const {
@@ -122,9 +160,11 @@ std::optional<std::size_t> OwnEnsemble::otherLeader() const {
 }
 
 bool OwnEnsemble::meetsNextGoal() const {
-    const auto count = [this](State state) { return std::ranges::count(servers_, state, &OwnServer::state); };
-    const auto isDistinctAndResponds = [this](const OwnServer& server) {
-        return responds(server) && std::ranges::count(servers_, server.port, &OwnServer::port) == 1;
+    const auto count = [this](State state) {
+        return std::ranges::count(servers_, state, &LocalServer::state);
+    };
+    const auto isDistinctAndResponds = [this](const LocalServer& server) {
+        return responds(server) && std::ranges::count(servers_, server.port, &LocalServer::port) == 1;
     };
 
     switch (static_cast<OwnGoal>(goalsMet_)) {
@@ -139,7 +179,9 @@ bool OwnEnsemble::meetsNextGoal() const {
 }
 
 Sentence OwnEnsemble::advice() const {
-    const OwnServer& leader = servers_[leader_];
+    if (pollError_) return pollError_;
+
+    const LocalServer& leader = servers_[leader_];
     switch (static_cast<OwnGoal>(goalsMet_)) {
     case OwnGoal::Respond:
     case OwnGoal::Lead: return likelyMistake(servers_);
@@ -161,7 +203,7 @@ Sentence OwnEnsemble::advice() const {
         return likelyMistake(servers_);
     case OwnGoal::None: break;
     }
-    return {};
+    return Core::tr("Solved. Two of three servers are a quorum, so the ensemble survived its leader.");
 }
 
 } // namespace zk::lesson

@@ -34,12 +34,16 @@ std::string csvTextField(std::string_view text) {
     const std::string line = singleLineUtf8(text);
     std::string field = "\"";
     // A spreadsheet that expects another separator ignores the quotes, so a cell can also start after one.
-    bool startsCell = true;
+    // A dash between two words, as in "12 - Wang", would be a cell of its own, which is not a formula.
+    bool startsCell = true, followsWord = false;
     for (std::size_t at = 0; at < line.size(); ++at) {
         const char character = line[at];
-        if (startsCell && startsCsvFormula(std::string_view(line).substr(at))) field += '\'';
+        const std::string_view rest = std::string_view(line).substr(at);
+        const bool isDash = followsWord && rest.starts_with("- ");
+        if (startsCell && !isDash && startsCsvFormula(rest)) field += '\'';
         field.append(character == '"' ? 2 : 1, character);
         if (character != '"') startsCell = character == ';' || character == ',' || character == ' ';
+        if (character != '"' && character != ' ') followsWord = !startsCell;
     }
     return field + '"';
 }

@@ -115,7 +115,10 @@ TEST_F(LessonCommand, AcceptsOnlyTheWholeValueThatAGoalNames) {
 TEST_F(LessonCommand, MarksAnAttemptOnRealServersAsReported) {
     const Ran ran =
         runViv({"lesson", "grade", "stale-read", write(kAttempt + R"([],"goalsOnRealServers":2})")});
-    EXPECT_NE(ran.out.find("\nreported  2 of 2"), std::string::npos) << ran.out;
+    EXPECT_EQ(ran.status, 0);
+    EXPECT_TRUE(ran.out.ends_with("\nreported" + std::string(19, ' ') + file +
+                                  ": Reported by the student, and not verified. Goals met: 2\n"))
+        << ran.out;
 }
 
 TEST_F(LessonCommand, RejectsEachBadAttemptByItself) {

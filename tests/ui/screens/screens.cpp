@@ -15,6 +15,7 @@
 #include "ui/lessons/views/lesson_gallery.h"
 #include "ui/lessons/views/lesson_menu.h"
 #include "ui/lessons/views/lesson_problems_dialog.h"
+#include "ui/lessons/views/own_ensemble_dialog.h"
 #include "ui/slides/views/diagram_view.h"
 #include "ui/slides/views/gif_writer.h"
 #include "ui/tracking/models/tracking.h"
@@ -321,6 +322,10 @@ void classroom(Tour& tour) {
     problems->setProblems(QStringLiteral("1"), {{}, {{3, zk::Sentence::data("1")}}});
     problems->open();
     tour.look("lesson-problems", *problems);
+    tour.closeDialogs();
+    auto* own = new OwnEnsembleDialog([](const std::string&) { return zk::health::LocalServer{1}; }, lessons);
+    own->open();
+    tour.look("own-ensemble", *own);
     tour.closeDialogs();
     endings(tour, *classroom);
     recordings(tour, *classroom);

@@ -40,7 +40,17 @@ QRect widgetRectOf(const DiagramView& view, const FrameItem& item) {
 }
 
 bool isClientAction(const ExerciseAction& action) {
-    return std::holds_alternative<ExerciseAction::ByClient>(action.what);
+    return std::holds_alternative<ExerciseAction::ByClient>(action.what) ||
+           std::holds_alternative<ExerciseAction::OnClient>(action.what);
+}
+
+// Real servers have only the current election algorithm, and their clients cannot be paused.
+bool worksOnRealServers(const zk::lesson::Lesson& lesson) {
+    const auto pausesClient = [&](const std::string& line) {
+        const auto action = zk::lesson::parseAction(line, lesson.seats);
+        return action && std::holds_alternative<ExerciseAction::OnClient>(action->what);
+    };
+    return !lesson.olderElection && std::ranges::none_of(lesson.exercise.value().allowed, pausesClient);
 }
 
 // An action has no translated name unless it concerns one server. The others are shown as they are written.
@@ -48,6 +58,10 @@ QString exerciseActionText(const ExerciseAction& action) {
     if (const auto* const command = std::get_if<ExerciseAction::ByClient>(&action.what);
         command != nullptr && !command->client.empty())
         return ExerciseBar::tr("Client %1: %2").arg(fromUtf8(command->client), fromUtf8(command->line));
+
+    if (const auto* const onClient = std::get_if<ExerciseAction::OnClient>(&action.what))
+        return (onClient->pauses ? ExerciseBar::tr("Pause client %1") : ExerciseBar::tr("Resume client %1"))
+            .arg(fromUtf8(onClient->client));
 
     const auto* const onServers = std::get_if<ExerciseAction::OnServers>(&action.what);
     if (onServers == nullptr || onServers->servers.size() != 1) return fromUtf8(action.line);
@@ -88,7 +102,7 @@ void ExerciseBar::addButtons() {
     };
 
     undo_ = add(tr("Undo"), "exerciseUndo", [this] { undo(); });
-    restart_ = add(tr("Start again"), "exerciseRestart", [this] { restart(0, model_.attemptServers()); });
+    restart_ = add(tr("Start again"), "exerciseRestart", [this] { startAgain(model_.attemptServers()); });
 
     status_->setObjectName(QStringLiteral("exerciseStatus"));
     makeQuiet(*status_);
@@ -127,8 +141,10 @@ void ExerciseBar::makeMoreMenu() {
 
 void ExerciseBar::addShortcuts(QWidget& page) {
     const CommandSet set{*this, MenuSection::ViewPages, CommandContext::Visible, tr("Exercise")};
-    set.add("exercise.undo", tr("Undo the last action"), nullptr, "Backspace", [this] { undo_->click(); });
+    set.add("exercise.undo", tr("Undo the last action"), nullptr, "Backspace; Ctrl+Z",
+            [this] { undo_->click(); });
     set.add("exercise.hint", tr("Show a hint"), nullptr, "H", [this] { hint_->click(); });
+    set.add("exercise.save", save_->text(), "save", "Ctrl+S", [this] { save_->click(); });
     set.add("exercise.wait", wait_->text(), nullptr, "W", [this] { wait_->click(); });
 
     constexpr int kDigitKeys = 9;
@@ -150,6 +166,8 @@ void ExerciseBar::follow() {
     serverKeys_->setEnabled(attempt_ != nullptr);
     setVisible(attempt_ != nullptr);
     if (!attempt_) return hint_->hide();
+
+    if (abandoned_ && abandoned_->attempt.title != attempt_->lesson().title) abandoned_.reset();
     connect(attempt_, &LessonPlayback::changed, this, &ExerciseBar::refresh);
     refresh();
 }
@@ -159,16 +177,16 @@ void ExerciseBar::refresh() {
     const zk::lesson::Exercise& exercise = lesson.exercise.value();
     const bool isSolved = attempt_->isSolved();
     const bool hasTurns = lesson.steps.size() > exercise.start.size();
-    // Real servers have only the current election algorithm.
     const bool offersReal =
-        model_.attemptServers() == ClassroomModel::Servers::Simulated && !lesson.olderElection;
+        model_.attemptServers() == ClassroomModel::Servers::Simulated && worksOnRealServers(lesson);
 
     bool hasCommands = false, canHeal = false, onlyWrites = true;
     for (const ExerciseAction& action : choices()) {
         const auto* const request = std::get_if<ExerciseAction::ByClient>(&action.what);
-        hasCommands = hasCommands || request != nullptr;
+        const bool writes = request != nullptr && zk::shell::writesZnodes(request->command.spec->verb);
+        hasCommands = hasCommands || isClientAction(action);
         canHeal = canHeal || action.line == "heal all";
-        if (request != nullptr && !zk::shell::writesZnodes(request->command.spec->verb)) onlyWrites = false;
+        onlyWrites = onlyWrites && (writes || !isClientAction(action));
     }
 
     // The focus must leave a button before it is hidden.
@@ -179,16 +197,22 @@ void ExerciseBar::refresh() {
                                           {wait_, !isSolved},
                                           {save_, isSolved},
                                           {real_, isSolved && offersReal},
-                                          {next_, isSolved}}) {
+                                          {next_, isSolved && !isHomework()}}) {
         if (!isShown && button->hasFocus()) view_.setFocus();
         button->setVisible(isShown);
     }
 
-    undo_->setEnabled(hasTurns);
+    makePrimary(*save_, isHomework());
+    undo_->setEnabled(hasTurns || abandoned_);
     realEntry_->setVisible(offersReal);
-    write_->setText(onlyWrites ? tr("Write") : tr("Read or write"));
+    write_->setText(onlyWrites ? tr("Write") : tr("Clients"));
     next_->setText(endsCourse(lesson) ? tr("Finish the course") : tr("Next lesson"));
     status_->setText(statusText());
+}
+
+// A lesson file has no next lesson, and its attempt is meant to be handed in.
+bool ExerciseBar::isHomework() const {
+    return !builtInLessonIndex(attempt_->lesson());
 }
 
 QString ExerciseBar::statusText() const {
@@ -239,6 +263,7 @@ void ExerciseBar::listChoices(QMenu& menu, bool ofClients) {
 
 void ExerciseBar::act(const std::string& line) {
     if (!attempt_) return;
+    abandoned_.reset();
     if (const auto added = attempt_->act(line); !added) Q_EMIT failed(fromCore(added.error().sentence()));
 }
 
@@ -264,26 +289,38 @@ void ExerciseBar::askToPartition() {
     dialog->open();
 }
 
-// Plays the first turns of the attempt again, on new servers.
-void ExerciseBar::restart(std::size_t turns, ClassroomModel::Servers servers) {
-    zk::lesson::Lesson shorter = attempt_->lesson();
-    shorter.steps.resize(shorter.exercise.value().start.size() + turns);
-    model_.attempt(std::move(shorter), servers);
+void ExerciseBar::startAgain(ClassroomModel::Servers servers) {
+    if (!zk::lesson::linesOf(attempt_->lesson()).empty())
+        abandoned_ = {attempt_->lesson(), model_.attemptServers()};
+    model_.attempt(zk::lesson::beginAttempt(attempt_->lesson()), servers);
 }
 
+// Plays the attempt again on new servers, without its last turn. If it has none, plays the abandoned one.
 void ExerciseBar::undo() {
-    const std::size_t turns = zk::lesson::linesOf(attempt_->lesson()).size();
-    if (turns > 0) restart(turns - 1, model_.attemptServers());
+    zk::lesson::Lesson shorter = attempt_->lesson();
+    if (!zk::lesson::linesOf(shorter).empty()) {
+        shorter.steps.pop_back();
+        model_.attempt(std::move(shorter), model_.attemptServers());
+    } else if (const auto abandoned = std::exchange(abandoned_, std::nullopt)) {
+        model_.attempt(abandoned->attempt, abandoned->servers);
+    }
 }
 
 void ExerciseBar::repeatOnRealServers() {
-    if (attempt_) restart(0, ClassroomModel::Servers::Real);
+    if (attempt_) startAgain(ClassroomModel::Servers::Real);
 }
 
 void ExerciseBar::goForward() {
     if (!attempt_ || attempt_->isBusy()) return;
     if (!attempt_->isOver()) return attempt_->goForward();
-    if (attempt_->isSolved() || zk::lesson::linesOf(attempt_->lesson()).empty()) Q_EMIT nextLessonRequested();
+    if (attempt_->isSolved() || (!isHomework() && zk::lesson::linesOf(attempt_->lesson()).empty())) finish();
+}
+
+void ExerciseBar::finish() {
+    if (isHomework())
+        askForFile();
+    else
+        Q_EMIT nextLessonRequested();
 }
 
 void ExerciseBar::askForFile() {
@@ -330,7 +367,7 @@ bool ExerciseBar::eventFilter(QObject* /*watched*/, QEvent* event) {
     case QEvent::KeyPress: {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key != Qt::Key_Return && key != Qt::Key_Enter) return false;
-        if (attempt_->isSolved()) Q_EMIT nextLessonRequested();
+        if (attempt_->isSolved()) finish();
         return true;
     }
     case QEvent::ContextMenu: {

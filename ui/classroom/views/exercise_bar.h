@@ -29,7 +29,7 @@ class ExerciseBar : public QWidget {
     // The bar is visible while the model's lesson is an attempt. Its shortcuts are active in `page`.
     ExerciseBar(ClassroomModel& model, DiagramView& view, QWidget& page);
     // Finishes the animation of the latest action, or else emits nextLessonRequested() unless that would
-    // discard an unfinished attempt.
+    // discard an unfinished attempt. A solved attempt at a lesson file is offered for saving instead.
     void goForward();
     // Writes the attempt to a file, and emits saved() or failed().
     void save(const QString& file);
@@ -45,11 +45,17 @@ class ExerciseBar : public QWidget {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
+    struct Abandoned {
+        zk::lesson::Lesson attempt;
+        ClassroomModel::Servers servers;
+    };
+
     void addButtons();
     void addShortcuts(QWidget& page);
     void makeMoreMenu();
     void follow();
     void refresh();
+    bool isHomework() const;
     QString statusText() const;
     void placeHintButton();
     std::vector<zk::lesson::Action> choices() const;
@@ -57,14 +63,16 @@ class ExerciseBar : public QWidget {
     void act(const std::string& line);
     void toggleServer(Sid sid);
     void askToPartition();
-    void restart(std::size_t turns, ClassroomModel::Servers servers);
+    void startAgain(ClassroomModel::Servers servers);
     void undo();
     void repeatOnRealServers();
+    void finish();
     void askForFile();
 
     ClassroomModel& model_;
     DiagramView& view_;
-    QPointer<LessonPlayback> attempt_; // This is null unless the model's lesson is an attempt.
+    QPointer<LessonPlayback> attempt_;   // This is null unless the model's lesson is an attempt.
+    std::optional<Abandoned> abandoned_; // Undo restores it, until the student acts again.
     QLabel* status_;
     QPushButton* hint_; // This is a child of the view, on the card with the goals.
     QPushButton *undo_ = nullptr, *restart_ = nullptr, *write_ = nullptr, *partition_ = nullptr,

@@ -4,6 +4,7 @@
 
 #include "ensemble/deployment.h"
 #include "ensemble/examiner.h"
+#include "health/local_server.h"
 #include "ui/bridge/keychain.h"
 #include "ui/bridge/session.h"
 #include "ui/connections/models/stored_secrets.h"
@@ -37,6 +38,7 @@ class Connector : public QObject {
         zk::ensemble::Examiner* examiner = nullptr;
         zk::health::MonitorService* monitors = nullptr; // Without it, there is no Operate workspace.
         std::shared_ptr<const zk::ensemble::DeploymentFinder> finder = {}; // For the Containers tab.
+        zk::health::PollLocalServer pollLocalServer = {}; // For the exercise on a student's own servers.
     };
 
     explicit Connector(QWidget& window);

@@ -93,6 +93,13 @@ void LessonMenu::addSearchEntries(std::vector<Command>& entries, const std::func
              .keywords = fromUtf8(lesson.title.en + ' ' + lesson.group.en + ' ') + textOf(lesson.group),
              .isSecondary = true});
     }
+
+    entries.push_back({.icon = {},
+                       .text = tr("Exercise: Run your own ensemble"),
+                       .detail = {},
+                       .run = [this] { Q_EMIT ownEnsembleChosen(); },
+                       .keywords = QStringLiteral("own ensemble zoo.cfg myid"),
+                       .isSecondary = true});
 }
 
 void LessonMenu::openFile(const QString& file) {

@@ -36,6 +36,8 @@ class LessonMenu : public QPushButton {
     // Opens a lesson file, or lists its errors. The file is reloaded whenever it is saved, for as long as its
     // lesson or its errors are shown. Emits refused() if the file does not exist.
     void openFile(const QString& file);
+    // Lets the user choose a file for openFile().
+    void askForFile();
     // Writes lessonTemplate() to the file and opens it. Emits refused() if the file cannot be written.
     void createFile(const QString& file);
     LessonFiles& files() { return files_; }
@@ -49,6 +51,7 @@ class LessonMenu : public QPushButton {
     // Emitted instead of chosen() when the file of the current lesson has been saved.
     void reloaded(const zk::lesson::Lesson& lesson, const QString& place);
     void freePlayChosen();
+    void ownEnsembleChosen();
     void refused(const QString& why);
     // Follows chosen() if a valid lesson file has one warning. Several warnings are listed in a dialog.
     void warned(const QString& warnings);
@@ -56,7 +59,6 @@ class LessonMenu : public QPushButton {
 
   private:
     LessonGallery& showGallery();
-    void askForFile();
     void askForNewFile();
     bool isPlaying(const QString& path) const { return path == file_ && currentTitle_ == fileTitle_; }
     void load(const QString& path, bool wasSaved);

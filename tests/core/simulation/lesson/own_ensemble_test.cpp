@@ -1,6 +1,8 @@
 // Tests the exercise on a student's own servers with given poll results.
 #include "lesson/own_ensemble.h"
 
+#include "base/error_message.h"
+
 #include <gtest/gtest.h>
 
 #include <map>
@@ -57,9 +59,22 @@ TEST(OwnServers, GetNoMarkThatPollingCannotDecide) {
     expectAfterPolls({"FLF", "FFL", "FLD", "FLF"}, 5, "");
 }
 
+TEST(OwnServers, KeepTheirMarksAfterAnErrorButNotOnOtherPorts) {
+    OwnEnsemble exercise;
+    OwnEnsemble::Servers servers = polledAs("FFL");
+    exercise.observe(servers);
+    exercise.observe(makeError(Sentence::data("Invalid file.")));
+    EXPECT_EQ(exercise.goalsMet(), 2U);
+    EXPECT_EQ(exercise.advice().english(), "Invalid file.");
+
+    servers[2] = {2999, health::State::Down};
+    exercise.observe(servers);
+    EXPECT_EQ(exercise.goalsMet(), 0U) << "A mistyped port is not a stopped leader.";
+}
+
 TEST(OwnServers, AreExplainedByTheirFiles) {
     OwnEnsemble::Servers correct = polledAs("FLD");
-    for (Sid sid = 1; OwnServer & server : correct) {
+    for (Sid sid = 1; health::LocalServer & server : correct) {
         config::ServerConfig& config = server.config.emplace();
         config.dataDir = "data" + std::to_string(sid);
         config.self = sid++;
@@ -74,17 +89,18 @@ TEST(OwnServers, AreExplainedByTheirFiles) {
         return exercise.advice().english();
     };
 
-    EXPECT_TRUE(adviceAfter([](OwnServer&) {}).starts_with("Nothing listens on port 2183"));
-    EXPECT_EQ(adviceAfter([](OwnServer& server) { server.config.value().self = 2; }),
+    EXPECT_TRUE(adviceAfter([](health::LocalServer&) {}).starts_with("Nothing listens on port 2183"));
+    EXPECT_EQ(adviceAfter([](health::LocalServer& server) { server.config.value().self = 2; }),
               "Duplicate myid: data2/myid and data3/myid both contain 2. Give each server its own ID.");
-    EXPECT_TRUE(adviceAfter([](OwnServer& server) {
+    EXPECT_TRUE(adviceAfter([](health::LocalServer& server) {
                     server.config.value().dataDir = "data1";
                 }).ends_with("its own directory."));
-    EXPECT_TRUE(adviceAfter([](OwnServer& server) {
+    EXPECT_TRUE(adviceAfter([](health::LocalServer& server) {
                     server.config.value().servers.erase(1);
                 }).ends_with("in all three files."));
-    EXPECT_TRUE(
-        adviceAfter([&](OwnServer& server) { server = correct[0]; }).ends_with("its own clientPort."));
+    EXPECT_TRUE(adviceAfter([&](health::LocalServer& server) {
+                    server = correct[0];
+                }).ends_with("its own clientPort."));
 }
 
 } // namespace

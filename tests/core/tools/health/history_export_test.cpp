@@ -171,6 +171,7 @@ TEST(HistoryCsv, TextCannotStartAFormula) {
     EXPECT_EQ(csvTextField("zk-1.example.org"), "\"zk-1.example.org\"");
     EXPECT_EQ(csvTextField("=SUM(\"a\")"), "\"'=SUM(\"\"a\"\")\"");
     EXPECT_EQ(csvTextField("\t+1\r\n@a"), "\" '+1  '@a\"");
+    EXPECT_EQ(csvTextField("12 - Wang -1, - 2"), "\"12 - Wang '-1, '- 2\"");
     EXPECT_EQ(csvTextField("a;-1,\uff1d2"), "\"a;'-1,'\uff1d2\"");
     Report report = reportAt(0, 1);
     report.members[0].address.host = "=1+1";

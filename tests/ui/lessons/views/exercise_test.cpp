@@ -9,15 +9,19 @@
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/lessons/models/built_in_lessons.h"
 #include "ui/lessons/views/lesson_gallery.h"
+#include "ui/lessons/views/own_ensemble_dialog.h"
 
 #include <QCheckBox>
+#include <QFileDialog>
 #include <QLabel>
+#include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QTranslator>
 
 #include <array>
+#include <atomic>
 #include <random>
 
 namespace viv::test {
@@ -100,6 +104,57 @@ TEST_F(ExerciseWindow, FollowsItsLessonAndIsSolvedWithTheMouse) {
     EXPECT_EQ(checkMarks(), 1U);
     replace([&] { child<QPushButton>("exerciseRestart").click(); });
     EXPECT_TRUE(lines().empty() && checkMarks() == 0);
+    replace([&] { press("Ctrl+Z"); });
+    EXPECT_EQ(lines().size(), 3U) << "Start again can be undone.";
+}
+
+TEST_F(ExerciseWindow, ChecksAStudentsOwnServersAndSavesTheResult) {
+    using enum zk::health::State;
+    const auto third = std::make_shared<std::atomic<zk::health::State>>(Down);
+    OwnEnsembleDialog dialog(
+        [third](const std::string& name) {
+            const auto port = std::uint16_t(std::stoi(name));
+            if (port == 2183) return zk::health::LocalServer{port, *third};
+            return zk::health::LocalServer{port, port == 2182 && *third != Leading ? Leading : Following};
+        },
+        nullptr);
+    const auto advises = [&](QStringView text, int marks) {
+        const QListWidget& goals = *dialog.findChild<QListWidget*>();
+        return wait([&] {
+                   return dialog.findChild<QLabel*>(QStringLiteral("ownAdvice"))->text().startsWith(text);
+               }) &&
+               goals.model()
+                       ->match(goals.model()->index(0, 0), Qt::CheckStateRole, Qt::Checked, -1,
+                               Qt::MatchExactly)
+                       .size() == marks;
+    };
+
+    EXPECT_TRUE(advises(u"Nothing listens on port 2183.", 0));
+    *third = Leading;
+    EXPECT_TRUE(advises(u"Stop the leader, which is on port 2183.", 2));
+    *third = Down;
+    EXPECT_TRUE(advises(u"Start the server on port 2183 again.", 4));
+    *third = Following;
+    EXPECT_TRUE(advises(u"Solved.", 5));
+
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("attempt.json"));
+    dialog.save(file);
+    EXPECT_EQ(zk::lesson::readReport(file.toStdString()).value(), 5U);
+}
+
+TEST_F(ExerciseWindow, EnterSavesSolvedHomeworkInsteadOfLeavingIt) {
+    const auto homework = zk::lesson::read("title: H\nsteps:\n- title: H\n  setup: start all\n"
+                                           "  goals: [{text: G, when: 1 is CRASHED}]\n");
+    replace([&] { model.teach(homework.lesson, QStringLiteral("h.yaml")); });
+    settle();
+    type("1");
+    ASSERT_TRUE(lesson().isSolved());
+    EXPECT_FALSE(child<QPushButton>("exerciseNext").isVisible());
+
+    QTest::keyClick(&view, Qt::Key_Return);
+    EXPECT_NE(classroom->findChild<QFileDialog*>(), nullptr);
+    EXPECT_TRUE(lesson().isSolved());
 }
 
 TEST_F(ExerciseWindow, OffersAPartitionAndNoActionThatIsNotAllowed) {
