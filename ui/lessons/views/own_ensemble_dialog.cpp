@@ -49,6 +49,7 @@ OwnEnsembleDialog::OwnEnsembleDialog(zk::health::PollLocalServer poll, QWidget* 
     column->addLayout(makeServerFields());
 
     goals_->setAccessibleName(tr("Goals"));
+    goals_->setSpacing(3);
     goals_->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
     for (std::size_t goal = 0; goal < OwnEnsemble::kGoalCount; ++goal)
         (new QListWidgetItem(fromCore(OwnEnsemble::goalText(goal)), goals_))->setFlags(Qt::ItemIsEnabled);
