@@ -43,8 +43,8 @@ steps:
       answers: [{en: Server 1, zh: 服务器 1}, {en: Server 2, zh: 服务器 2}, {en: Neither, zh: 谁也当不了}]
       right: 1
       why:
-        en: Two servers are still a quorum. Newer data counts before a larger ID, and only server 1 has x = 8.
-        zh: 剩下两台仍然过半。选举先比数据新旧，再比 ID，而只有服务器 1 有 x = 8。
+        en: Two servers are still a quorum. Newer data counts before a larger ID, and server 2 lacks x = 8.
+        zh: 剩下两台仍然过半。选举先比数据新旧，再比 ID，而服务器 2 缺少 x = 8。
   - title:
       en: The followers wait for a timeout, typically ten seconds, and then start an election.
       zh: Follower 一直等到超时（通常是十秒），然后发起选举。

@@ -74,8 +74,8 @@ steps:
     until: [B receives Created, all have committed /lock]
     holders: [B]
   - title:
-      en: Client A wakes up, and may still run the job as the lock's holder.
-      zh: 客户端 A 醒了过来，还以为锁在自己手里，可能会接着执行任务。
+      en: Client A wakes up, and wrongly believes that it still holds the lock.
+      zh: 客户端 A 醒了过来，误以为锁还在自己手里。
     show: overview
     do: resume A
     labels:

@@ -15,7 +15,7 @@ import unittest
 from certificates import Authority
 
 VIV = os.path.abspath(os.environ.get("VIV", "build/release/bin/viv"))
-LESSON = pathlib.Path(__file__).parents[2] / "resources/lessons/06-three-together.yaml"
+LESSON = pathlib.Path(__file__).parents[2] / "resources/lessons/06-five-one-after-another.yaml"
 MEMORY_LIMIT = 1 << 30
 SANITIZED = bool(re.search(rb"__[at]san_init", pathlib.Path(VIV).read_bytes()))  # Sanitizers reserve terabytes.
 EDITORS = {

@@ -51,7 +51,7 @@ class Home:
         (self.path / "zoo.cfg").write_text(f"dataDir=own-data\nclientPort={free_port()}\nadmin.enableServer=false\n")
         (self.path / "test.sh").write_text("#!/bin/sh\nviv shell ls / || viv shell ls /\n")
         (self.path / "test.sh").chmod(0o700)
-        shutil.copy(SOURCE / "resources/lessons/08-leader-killed.yaml", self.path / "lesson.yaml")
+        shutil.copy(SOURCE / "resources/lessons/07-how-many-may-fail.yaml", self.path / "lesson.yaml")
         (self.path / "attempt.json").write_text('{"vivarium":"attempt","version":1,"exercise":"Read a stale value","actions":[]}')
         stack.callback(self.stop_all)
 

@@ -114,7 +114,7 @@ def sample_commands(viv):
 
     pathlib.Path("invalid.yaml").write_text("title: No steps\n")
     viv.sample("lesson check", "invalid.yaml")
-    viv.sample("lesson run", "three-together")
+    viv.sample("lesson run", "first-election")
 
 
 def sections_of(page):

@@ -42,7 +42,7 @@ constexpr CommandTopic kCommandTopics[] = {
     {"viv bench", kClientTopic, "viv ensemble run -- viv bench --workload mixed --rounds 1 --seconds 1"},
     {"viv explain", kDiagnosisTopic, "viv explain zookeeper.log"},
     {"viv inspect", kDiagnosisTopic, "viv inspect log data /app"},
-    {"viv lesson", kTeachingTopic, "viv lesson run leader-killed"},
+    {"viv lesson", kTeachingTopic, "viv lesson run leader-crashes"},
     {"viv simulate", kTeachingTopic, "viv simulate --seeds 1-5"},
     {"viv completion", kOtherTopic, "viv completion bash"},
     {"viv ensemble init", kEverydayTopic, "viv ensemble init\nviv ensemble up"},
@@ -111,7 +111,7 @@ constexpr CommandTopic kCommandTopics[] = {
     {"viv bench outage", kOnlyTopic, "viv bench outage --steps --seconds 2"},
     {"viv lesson list", kOnlyTopic, "viv lesson list --long"},
     {"viv lesson check", kOnlyTopic, "viv lesson check lesson.yaml"},
-    {"viv lesson run", kOnlyTopic, "viv lesson run leader-killed"},
+    {"viv lesson run", kOnlyTopic, "viv lesson run leader-crashes"},
     {"viv lesson grade", kOnlyTopic, "viv lesson grade stale-read attempt.json"},
     {"viv lesson watch", kOnlyTopic, "viv lesson watch zoo1.cfg zoo2.cfg zoo3.cfg"},
 };

@@ -47,7 +47,7 @@ int listLessons(const LessonArguments& arguments) {
     for (const lesson::Shipped& each : lesson::shipped()) {
         const lesson::Lesson lesson = lesson::read(each.text).lesson;
         if (!arguments.describe) {
-            std::cout << fmt::format("{:<28} {}\n", each.name, lesson.title.en);
+            std::cout << fmt::format("{:<30} {:<40} {}\n", each.name, lesson.title.en, lesson.group.en);
             continue;
         }
         if (lesson.group.en != group) std::cout << (group.empty() ? "" : "\n") << lesson.group.en << "\n";

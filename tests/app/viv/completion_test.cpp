@@ -59,7 +59,7 @@ TEST(Completion, OffersAliasesHelpTopicsAndLessons) {
     EXPECT_EQ(offered({"help", "ens"}), Words{"ensemble"});
     EXPECT_EQ(offered({"help", "lab", "dow"}), Words{"down"});
     EXPECT_EQ(offered({"lab", "help", "dow"}), Words{"down"});
-    EXPECT_EQ(offered({"lesson", "run", "leader-kil"}), Words{"leader-killed"});
+    EXPECT_EQ(offered({"lesson", "run", "leader-cra"}), Words{"leader-crashes"});
 }
 
 TEST(Completion, OffersTheProgramOfRunButNoOptionsOfVivAfterIt) {

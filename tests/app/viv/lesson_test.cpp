@@ -153,8 +153,11 @@ TEST_F(LessonCommand, WritesNoFormulaIntoCsv) {
 }
 
 TEST_F(LessonCommand, ListsTheLessons) {
-    EXPECT_TRUE(runViv({"lesson", "list"}).out.starts_with("first-write                  "));
-    EXPECT_NE(runViv({"lesson", "list", "--long"}).out.find("  three-together: "), std::string::npos);
+    const std::string list = runViv({"lesson", "list"}).out;
+    EXPECT_TRUE(list.starts_with("first-write                  "));
+    EXPECT_TRUE(list.ends_with(" Reference\n"));
+    EXPECT_NE(runViv({"lesson", "list", "--long"}).out.find("\nReference\n  logical-clock: "),
+              std::string::npos);
 }
 
 TEST_F(LessonCommand, EscapesControlCharacters) {

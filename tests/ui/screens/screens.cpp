@@ -11,7 +11,6 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/link_strip.h"
-#include "ui/lessons/models/built_in_lessons.h"
 #include "ui/lessons/views/lesson_gallery.h"
 #include "ui/lessons/views/lesson_menu.h"
 #include "ui/lessons/views/lesson_problems_dialog.h"
@@ -294,10 +293,10 @@ void classroom(Tour& tour) {
     tour.closeDialogs();
     presentation(tour, *classroom, "classroom-presented");
     auto* lessons = classroom->findChild<LessonMenu*>();
-    lessons->open(6);
+    lessons->open(20); // Election rounds
     ASSERT_TRUE(tour.wait([&] { return classroom->lesson() != nullptr; }));
     LessonPlayback& lesson = *classroom->lesson();
-    ASSERT_TRUE(tour.wait([&] { // to its second question, and what is right
+    ASSERT_TRUE(tour.wait([&] { // to its question, and what is right
         if (!lesson.isBusy() && (lesson.step() < 3 || !lesson.answered().revealed)) lesson.goForward();
         return lesson.step() == 3 && lesson.answered().revealed;
     }));
@@ -310,7 +309,7 @@ void classroom(Tour& tour) {
     lessons->click();
     tour.look("lesson-gallery", *tour.dialog<LessonGallery>());
     tour.closeDialogs();
-    lessons->open(builtInLessons().size() - 1);
+    lessons->open(19); // The last exercise
     ASSERT_TRUE(tour.wait([&] {
         return classroom->lesson() != nullptr && classroom->lesson()->isAttempt() &&
                classroom->lesson()->isOver();

@@ -304,7 +304,7 @@ QPolygonF OverviewPainter::routeOf(const TravellingMessage& message) const {
 
 // Draws a pill with an arrowhead that points to the receiver.
 void OverviewPainter::drawMessage(const TravellingMessage& message) {
-    constexpr double kArrowRoom = 18, kWidestText = 140;
+    constexpr double kArrowRoom = 18, kWidestText = 170;
     const QPolygonF route = routeOf(message);
     if (route.isEmpty()) return;
 

@@ -41,6 +41,10 @@ bool endsCourse(const zk::lesson::Lesson& lesson) {
     return builtInLessonIndex(lesson) == std::size_t(course - 1);
 }
 
+const zk::lesson::Text& builtInExerciseGroup() {
+    return std::ranges::find_if(builtInLessons(), &zk::lesson::Lesson::isAttempt)->group;
+}
+
 QString builtInLessonLabel(std::size_t index) {
     const std::vector<zk::lesson::Lesson>& all = builtInLessons();
     const auto course = std::ranges::count(all, all.front().group, &zk::lesson::Lesson::group);

@@ -20,6 +20,8 @@ std::optional<std::size_t> builtInLessonIndex(const zk::lesson::Lesson& lesson);
 std::size_t firstUnfinishedLesson(const QStringList& finished);
 // Returns true if this is the last built-in lesson of the first group, which is the course.
 bool endsCourse(const zk::lesson::Lesson& lesson);
+// Returns the group of the built-in lessons that consist of an exercise.
+const zk::lesson::Text& builtInExerciseGroup();
 // Returns a label such as "Lesson 2 of 5" for a zero-based index. Only the first group is a course, so only
 // its lessons have a total.
 QString builtInLessonLabel(std::size_t index);

@@ -53,7 +53,7 @@ void LessonMenu::open(std::size_t index) {
 
 void LessonMenu::openNext() {
     if (isLatestPlaying_ && endsCourse(builtInLessons()[latest_]))
-        showGallery().showEndOfCourse(textOf(builtInLessons().back().group));
+        showGallery().showEndOfCourse(textOf(builtInExerciseGroup()));
     else if (latest_ + 1 == builtInLessons().size())
         showGallery();
     else

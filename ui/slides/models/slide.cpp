@@ -112,7 +112,7 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
     input.view = step.view;
     input.clean = lesson->isOver() || lesson->isBusy();
     input.messages = step.messages;
-    input.caption = plainTextOf(step.text);
+    input.caption = plainTextOf(step.isSentence() ? step.title : step.text);
     if (hasRun)
         input.clients = zk::lesson::clientsAt(lesson->lesson(), lesson->played(), index, input.moment);
 
@@ -121,7 +121,7 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
 
     // A step's text describes its result, so only its title is shown until the step is over.
     SlideStep& shown = input.lesson.emplace(SlideStep{plainTextOf(step.title)});
-    if (input.clean) shown.text = input.caption;
+    if (input.clean) shown.text = plainTextOf(step.text);
     shown.isSentence = step.isSentence();
     if (lesson->isAttempt()) shown.exercise = exerciseOf(*lesson);
     if (lesson->showsQuestion()) shown.question = questionOf(*lesson);

@@ -21,9 +21,7 @@ SlideWalk::ScreenTime gifDuration(const SlideWalk::Stop& stop, const DiagramInpu
     if (!input.lesson)
         return std::max(kShortestFilmPause, ReplayText::readingTime(input.caption) - stop.start);
     if (!input.lesson->question) // A step's text appears only at its end.
-        return std::max(
-            kShortestFilmPause,
-            ReplayText::readingTime(input.lesson->isSentence ? input.lesson->title : input.caption));
+        return std::max(kShortestFilmPause, ReplayText::readingTime(input.caption));
 
     const SlideQuestion& question = *input.lesson->question;
     return kFilmThinkingTime +

@@ -173,45 +173,43 @@ struct CourseTerm {
 
 std::vector<CourseTerm> courseTerms() {
     return {
-        {{"ensemble", "集群"}, {"ensemble is a group of servers", "集群是一组"}},
-        {{"server id", "服务器 id"}, {"myid", "myid"}},
-        {{"leader", "leader"}, {"puts all writes in order", "写入的顺序"}},
-        {{"looking", "looking"}, {"has no leader", "还没有找到 Leader"}},
-        {{"epoch", "纪元"}, {"increases with each new leader", "纪元 (epoch)"}},
-        {{"zxid", "zxid"}, {"ID of the last write", "最后一次写入的编号"}},
-        {{"·", "·"}, {"epoch·counter", "纪元·计数"}},
-        {{"quorum", "法定人数"}, {"more than half", "法定人数 (quorum)"}},
-        {{"follow", "follow"}, {"are its followers", "Follower（跟随者）"}},
-        {{"round", "轮次"}, {"logical clock", "逻辑时钟"}},
-        {{"transaction", "事务"}, {"is called a transaction", "称为一个事务"}},
-        {{"session", "会话"}, {"session, which lasts until", "会话一直有效"}},
-        {{"znode", "节点"}, {"tree of znodes", "节点 (znode)"}},
-        {{"propos", "提议"}, {"in a PROPOSAL", "提议 (PROPOSAL)"}},
-        {{"commit", "提交"}, {"committed, which means", "提交，也就是"}},
-        {{"acknowledg", "确认"}, {"acknowledgement, or ACK", "确认 (ACK)"}},
-        {{"partition", "分区"}, {"partition: a network failure", "网络分区是指"}},
-        {{"observer", "观察者"}, {"does not vote", "观察者 (Observer)"}},
+        {{"client", "客户端"}, {"which is its client", "叫做客户端"}},
+        {{"leader", "leader"}, {"puts all writes in order", "排定顺序"}},
+        {{"quorum", "法定人数"}, {"is called a quorum", "(quorum)"}},
+        {{"commit", "提交"}, {"makes it final", "正式生效"}},
+        {{"zab", "zab"}, {"is called Zab", "就叫 Zab"}},
+        {{"ensemble", "集群"}, {"is called an ensemble", "叫做集群"}},
+        {{"epoch", "纪元"}, {"is called an epoch", "叫做纪元"}},
+        {{"zxid", "zxid"}, {"has a number", "都有一个编号"}},
+        {{"heartbeat", "心跳"}, {"regular messages", "定时发出"}},
+        {{"partition", "分区"}, {"called a partition", "这叫网络分区"}},
+        {{"session", "会话"}, {"which lasts while", "一直有效"}},
+        {{"znode", "节点"}, {"calls a znode", "叫做节点"}},
+        {{"ephemeral", "临时"}, {"is deleted when", "就会被删除"}},
+        {{"watch", "监听"}, {"asks for a notification", "(watch)"}},
+        {{"myid", "myid"}, {"reads its ID", "各有一个 ID"}},
+        {{"looking", "looking"}, {"LOOKING for a leader", "正在寻找 Leader"}},
+        {{"transaction", "事务"}, {"called a transaction", "称为一个事务"}},
         {{"a diff", "diff"}, {"DIFF: only the transactions", "DIFF，即"}},
-        {{"snap", "快照"}, {"snapshot: a copy", "快照，即"}},
-        {{"trunc", "trunc"}, {"to truncate its log", "截断日志"}},
+        {{"acknowledg", "(ack)"}, {"acknowledgement, or ACK", "确认 (ACK)"}},
         {{"persistent", "持久"}, {"until a client deletes it", "直到有客户端删除它"}},
-        {{"sequential", "顺序节点"}, {"appends a ten-digit counter", "追加一个十位数的序号"}},
-        {{"ephemeral", "临时"}, {"belongs to the session", "属于创建它的会话"}},
-        {{"watch", "监听"}, {"A watch is a request", "监听 (watch)"}},
+        {{"sequential", "顺序节点"}, {"appends a counter", "追加一个序号"}},
         {{"version", "版本"}, {"has a version number", "都有版本号"}},
         {{"herd", "羊群"}, {"is called the herd effect", "称为羊群效应"}},
+        {{"round", "轮次"}, {"logical clock", "逻辑时钟"}},
+        {{"observer", "观察者"}, {"does not vote", "观察者 (Observer)"}},
+        {{"snap", "快照"}, {"snapshot: a copy", "快照，即"}},
+        {{"trunc", "trunc"}, {"to truncate its log", "截断日志"}},
         {{"barrier", "屏障"}, {"A barrier makes programs wait", "屏障让多个程序互相等待"}},
     };
 }
 
-constexpr std::size_t kIntroductoryLessons = 5;
-
-void expectDefinedBeforeUse(const std::vector<CourseTerm>& terms, std::span<const Shipped> lessons) {
+TEST(BuiltInCourse, DefinesEachTermBeforeUsingIt) {
     std::vector<Text> texts;
-    for (const Shipped& each : lessons)
+    for (const Shipped& each : shipped())
         for (Text& text : textsInOrder(lessonOf(each)))
             texts.push_back(std::move(text));
-    for (const CourseTerm& term : terms) {
+    for (const CourseTerm& term : courseTerms()) {
         for (const bool chinese : {false, true}) {
             const std::string& word = term.word.in(chinese);
             const auto first = std::ranges::find_if(texts, [&](const Text& text) {
@@ -224,35 +222,31 @@ void expectDefinedBeforeUse(const std::vector<CourseTerm>& terms, std::span<cons
     }
 }
 
-// A teacher may skip the introduction, so the other lessons define their terms again.
-TEST(BuiltInCourse, DefinesEachTermBeforeUsingIt) {
-    expectDefinedBeforeUse(courseTerms(), shipped().subspan(kIntroductoryLessons));
-    expectDefinedBeforeUse({{{"client", "客户端"}, {"which is its client", "叫做客户端"}},
-                            {{"leader", "leader"}, {"puts all writes in order", "排定顺序"}},
-                            {{"quorum", "法定人数"}, {"is called a quorum", "(quorum)"}},
-                            {{"commit", "提交"}, {"makes it final", "正式生效"}},
-                            {{"zxid", "zxid"}, {"has a number", "都有一个编号"}},
-                            {{"zab", "zab"}, {"is called Zab", "就叫 Zab"}},
-                            {{"epoch", "纪元"}, {"is called an epoch", "叫做纪元"}},
-                            {{"heartbeat", "心跳"}, {"regular messages", "定时发出"}},
-                            {{"partition", "分区"}, {"called a partition", "这叫网络分区"}},
-                            {{"session", "会话"}, {"which lasts while", "一直有效"}},
-                            {{"znode", "节点"}, {"calls a znode", "叫做节点"}},
-                            {{"ephemeral", "临时"}, {"is deleted when", "就会被删除"}},
-                            {{"watch", "监听"}, {"asks for a notification", "(watch)"}}},
-                           shipped().first(kIntroductoryLessons));
-}
+// The course and the ten lessons after it. The exercises and the reference follow.
+constexpr std::size_t kShortLessons = 15;
 
 TEST(BuiltInCourse, StartsWithOneShortSentenceForEachStep) {
-    for (const Shipped& each : shipped().first(kIntroductoryLessons)) {
-        for (const Step& step : lessonOf(each).steps) {
+    for (const Shipped& each : shipped().first(kShortLessons)) {
+        const Lesson lesson = lessonOf(each);
+        std::ptrdiff_t total = 0;
+        for (const Step& step : lesson.steps) {
             const std::string& sentence = step.title.en;
             std::istringstream words(sentence);
             const auto isWord = [](const std::string& word) { return word != "="; };
+            const auto count = std::count_if(std::istream_iterator<std::string>(words), {}, isWord);
             EXPECT_TRUE(step.isSentence()) << sentence;
-            EXPECT_LE(std::count_if(std::istream_iterator<std::string>(words), {}, isWord), 15) << sentence;
+            EXPECT_LE(count, 15) << sentence;
             EXPECT_EQ(sentence.find('.'), sentence.size() - 1) << sentence;
+            total += count;
         }
+        EXPECT_LE(total, 14 * std::ssize(lesson.steps)) << each.name;
+    }
+}
+
+TEST(BuiltInCourse, ListsTheLongerLessonsUnderReference) {
+    for (const Shipped& each : shipped().subspan(kShortLessons)) {
+        const Lesson lesson = lessonOf(each);
+        EXPECT_EQ(lesson.group.en, lesson.isAttempt() ? "Exercises" : "Reference") << each.name;
     }
 }
 
@@ -280,9 +274,7 @@ TEST(BuiltInCourse, NumbersItsFilesWithoutGapsOrDuplicates) {
 
 // Scripts pass these names to `viv lesson run`.
 TEST(BuiltInCourse, KeepsTheReleasedNames) {
-    const std::array released{"three-together",
-                              "five-one-after-another",
-                              "leader-killed",
+    const std::array released{"five-one-after-another",
                               "larger-zxid",
                               "larger-epoch",
                               "old-leader-returns",
@@ -292,7 +284,6 @@ TEST(BuiltInCourse, KeepsTheReleasedNames) {
                               "two-servers",
                               "observers",
                               "from-vote-to-answer",
-                              "a-write",
                               "zxid",
                               "reads-behind",
                               "one-shot-watches",

@@ -130,6 +130,14 @@ TEST_F(Gallery, MarksTheFinishedLessonsAfterARestart) {
         EXPECT_EQ(card->accessibleName().endsWith(QLatin1String("(finished)")), card == cards[1]);
 }
 
+TEST_F(Gallery, ShowsTheExercisesAfterTheCourse) {
+    menu->setCurrent(&builtInLessons()[4]);
+    menu->openNext();
+    gallery = menu->findChild<LessonGallery*>();
+    ASSERT_FALSE(gallery.isNull());
+    EXPECT_EQ(gallery->findChild<QLineEdit*>()->text().toStdString(), "Exercises");
+}
+
 TEST_F(Gallery, OffersFreePlayAndTheExport) {
     const QSignalSpy free(menu, &LessonMenu::freePlayChosen),
         exported(menu, &LessonMenu::courseExportRequested);

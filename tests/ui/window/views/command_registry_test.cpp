@@ -408,10 +408,10 @@ TEST_F(Registry, TheSearchFindsWriteAtInTheClassroom) {
 TEST_F(Registry, TheSearchOpensLessons) {
     EXPECT_GT(matches("election").filter(QStringLiteral("Lesson ")).size(), 1);
     const QSignalSpy chosen(window().findChild<LessonMenu*>(), &LessonMenu::chosen);
-    EXPECT_EQ(search("herd"), "Lesson 30: A lock without a herd");
+    EXPECT_EQ(search("herd"), "Lesson 15: A lock without a herd");
     EXPECT_TRUE(window().classroom().isVisible());
     ASSERT_EQ(chosen.size(), 1);
-    EXPECT_EQ(chosen.front().back().toString().toStdString(), "Lesson 30");
+    EXPECT_EQ(chosen.front().back().toString().toStdString(), "Lesson 15");
 }
 
 TEST_F(Registry, MenusShowOnlyShortcutsThatWorkOnThePage) {

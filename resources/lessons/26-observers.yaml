@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Observers Guide, "Observers: Scaling ZooKeeper Without Hurting Write Performance"; Leader (inform).
 title: {en: Observers, zh: 观察者}
-group: {en: Quorums and failures, zh: 法定人数与故障}
+group: {en: Reference, zh: 参考}
 about:
   en: How to serve more clients without slowing down writes.
   zh: 如何服务更多客户端，又不拖慢写入。

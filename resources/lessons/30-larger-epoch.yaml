@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: FastLeaderElection (totalOrderPredicate, getPeerEpoch); LearnerHandler (syncFollower).
 title: {en: "Epoch or zxid?", zh: 纪元还是 zxid？}
-group: {en: Advanced, zh: 进阶}
+group: {en: Reference, zh: 参考}
 about:
   en: An election in which one server has the larger zxid and the other has the larger current epoch.
   zh: 一台服务器的 zxid 更大，另一台的当前纪元更大，看看谁会当选。

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: FastLeaderElection (totalOrderPredicate); ZooKeeper Internals, "Summary".
 title: {en: "Server ID or zxid?", zh: 服务器 ID 还是 zxid？}
-group: {en: Recovery, zh: 故障恢复}
+group: {en: Reference, zh: 参考}
 about:
   en: An election between two servers, one of which has missed a committed write.
   zh: 两台服务器参加选举，其中一台错过了已提交的写入。

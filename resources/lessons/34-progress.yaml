@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Programmer's Guide, "Ephemeral Nodes" and "Semantics of Watches".
 title: {en: Progress reports, zh: 进度报告}
-group: {en: "Naming, configuration and membership", zh: 命名、配置与成员管理}
+group: {en: Reference, zh: 参考}
 about:
   en: A manager follows the progress of a worker through a single znode.
   zh: 管理进程通过一个节点跟踪工作进程的进度。

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Administrator's Guide, "Clustered (Multi-Server) Setup" and "Cross Machine Requirements".
 title: {en: An ensemble of four, zh: 四台服务器的集群}
-group: {en: Quorums and failures, zh: 法定人数与故障}
+group: {en: Reference, zh: 参考}
 about:
   en: A network partition shows why ensembles usually have an odd number of servers.
   zh: 通过一次网络分区，说明集群为什么通常使用奇数台服务器。

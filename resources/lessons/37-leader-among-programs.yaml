@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Recipes, "Leader Election"; Programmer's Guide, "Things to Remember about Watches".
 title: {en: Leader election for applications, zh: 应用程序的 Leader 选举}
-group: {en: "Locks, queues and barriers", zh: 锁、队列与屏障}
+group: {en: Reference, zh: 参考}
 about:
   en: How the instances of an application use ZooKeeper to choose the one that does a job.
   zh: 应用程序的多个实例如何借助 ZooKeeper，选出一个来负责某项工作。

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Programmer's Guide, "Semantics of Watches".
 title: {en: "Which change fires which watch?", zh: 哪种变化触发哪种监听？}
-group: {en: Znodes and watches, zh: 节点与监听}
+group: {en: Reference, zh: 参考}
 about:
   en: Watches on the value of a znode, on its children, and on a znode that does not exist yet.
   zh: 对节点的值、子节点列表以及尚不存在的节点的监听。

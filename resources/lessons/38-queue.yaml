@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Recipes, "Queues"; DistributedQueue (offer, take), which uses persistent sequential znodes.
 title: {en: A queue, zh: 队列}
-group: {en: "Locks, queues and barriers", zh: 锁、队列与屏障}
+group: {en: Reference, zh: 参考}
 about:
   en: A first-in, first-out queue of jobs that several consumers share.
   zh: 由多个消费者共用的先进先出任务队列。

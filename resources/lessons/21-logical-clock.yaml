@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: FastLeaderElection (logicalclock, lookForLeader, WorkerReceiver).
 title: {en: Election rounds, zh: 选举轮次}
-group: {en: Advanced, zh: 进阶}
+group: {en: Reference, zh: 参考}
 about:
   en: How the logical clock separates the votes of this election from those of an earlier one.
   zh: 逻辑时钟如何区分本次选举的选票和以前的选票。

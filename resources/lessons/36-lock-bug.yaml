@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Recipes, "Locks" (step 5 returns to step 2, which lists the children).
 title: {en: The classic lock bug, zh: 经典的锁实现错误}
-group: {en: "Locks, queues and barriers", zh: 锁、队列与屏障}
+group: {en: Reference, zh: 参考}
 about:
   en: A shortcut in the lock recipe that seems to work, until a waiting client leaves.
   zh: 锁实现中一条看似可行的捷径，直到有等待中的客户端退出才暴露问题。
@@ -10,9 +10,9 @@ steps:
   - title: {en: Three clients in a queue, zh: 三个客户端排队}
     text:
       en: >-
-        As in the previous lesson, client A holds the lock, and each waiting client watches its predecessor.
+        As in Apache's recipe, client A holds the lock, and each waiting client watches its predecessor.
         But client C takes a shortcut: it assumes that it holds the lock as soon as its watch fires.
-      zh: 和上一课一样，客户端 A 持有锁，每个等待中的客户端都监听前一个节点。但客户端 C 走了捷径：只要监听一触发，它就认为自己获得了锁。
+      zh: 按照 Apache 的加锁方法，客户端 A 持有锁，每个等待中的客户端都监听前一个节点。但客户端 C 走了捷径：只要监听一触发，它就认为自己获得了锁。
     show: clients
     do:
       - start all

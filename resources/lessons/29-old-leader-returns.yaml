@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: ZooKeeper Internals, "Leader Activation"; LearnerHandler (syncFollower, queueCommittedProposals).
 title: {en: An old leader returns, zh: 旧 Leader 归来}
-group: {en: Recovery, zh: 故障恢复}
+group: {en: Reference, zh: 参考}
 about:
   en: Why a partition causes no split brain, and what happens to a write that only the old leader logged.
   zh: 网络分区为什么不会造成脑裂，只记在旧 Leader 日志里的写入又会怎样。

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: LeaderElection (removed by ZOOKEEPER-1932); Administrator's Guide, "electionAlg".
 title: {en: The older election algorithm, zh: 旧的选举算法}
-group: {en: Advanced, zh: 进阶}
+group: {en: Reference, zh: 参考}
 about:
   en: The polling algorithm that some textbooks still describe, and that ZooKeeper 3.6 removed.
   zh: 一些教材仍在介绍的轮询算法，ZooKeeper 3.6 已将其移除。

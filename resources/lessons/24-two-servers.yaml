@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Getting Started Guide, "Running Replicated ZooKeeper"; Leader (lead).
 title: {en: An ensemble of two, zh: 两台服务器的集群}
-group: {en: Quorums and failures, zh: 法定人数与故障}
+group: {en: Reference, zh: 参考}
 about:
   en: Whether a second server makes ZooKeeper more reliable than a single server.
   zh: 增加第二台服务器，是否比只用一台更可靠。

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Recipes, "Locks" and "Leader Election" (the herd effect).
 title: {en: A simple lock, zh: 简单的锁}
-group: {en: "Locks, queues and barriers", zh: 锁、队列与屏障}
+group: {en: Reference, zh: 参考}
 about:
   en: A lock that consists of one ephemeral znode, and why it does not scale.
   zh: 只用一个临时节点实现的锁，以及它为什么难以扩展。
@@ -66,9 +66,9 @@ steps:
     text:
       en: >-
         All three try again, but only client C succeeds. Waking many clients when only one can proceed is
-        called the herd effect. The lock is also unfair, because client B had waited longer. The next lesson
+        called the herd effect. The lock is also unfair, because client B had waited longer. Apache's recipe
         avoids both problems.
-      zh: 三个客户端都重试，但只有客户端 C 成功。唤醒一大群客户端，却只有一个能继续，这称为羊群效应。这种锁也不公平，因为客户端 B 等得更久。下一课会解决这两个问题。
+      zh: 三个客户端都重试，但只有客户端 C 成功。唤醒一大群客户端，却只有一个能继续，这称为羊群效应。这种锁也不公平，因为客户端 B 等得更久。Apache 推荐的加锁方法没有这两个问题。
     show: clients
     do:
       - "C: create -e /lock"

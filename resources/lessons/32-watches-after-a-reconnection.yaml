@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Programmer's Guide, "ZooKeeper Watches"; DataTree (setWatches).
 title: {en: Watches after a reconnection, zh: 重新连接后的监听}
-group: {en: Znodes and watches, zh: 节点与监听}
+group: {en: Reference, zh: 参考}
 about:
   en: What a client learns about the changes that happened while it was disconnected.
   zh: 对于断线期间发生的变化，客户端能得知多少。

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Recipes, "Double Barriers" (the Enter procedure); Programmer's Guide, "ZooKeeper Watches".
 title: {en: A barrier, zh: 屏障}
-group: {en: "Locks, queues and barriers", zh: 锁、队列与屏障}
+group: {en: Reference, zh: 参考}
 about:
   en: How a group of programs waits until all of its members are ready to start.
   zh: 一组程序如何等到所有成员都就绪后再开始。

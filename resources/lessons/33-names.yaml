@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: Recipes, "Out of the Box Applications"; Programmer's Guide, "Sequence Nodes -- Unique Naming".
 title: {en: A name service, zh: 命名服务}
-group: {en: "Naming, configuration and membership", zh: 命名、配置与成员管理}
+group: {en: Reference, zh: 参考}
 about:
   en: How programs find each other by name, and how they generate unique IDs.
   zh: 程序如何通过名称找到彼此，以及如何生成唯一的 ID。

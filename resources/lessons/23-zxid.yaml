@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: ZooKeeper Internals, "Guarantees, Properties, and Definitions"; QuorumPeer (getCurrentEpoch).
 title: {en: The parts of a zxid, zh: zxid 的组成}
-group: {en: Writes and reads, zh: 写入与读取}
+group: {en: Reference, zh: 参考}
 about:
   en: How transactions are numbered, and how the epoch in a zxid differs from a server's current epoch.
   zh: 事务如何编号，以及 zxid 中的纪元与服务器的当前纪元有何不同。

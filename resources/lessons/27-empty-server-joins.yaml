@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=lesson.schema.json
 # Source: LearnerHandler (syncFollower); ZooKeeper Internals, "Leader Activation".
 title: {en: A server with an empty disk, zh: 磁盘为空的服务器}
-group: {en: Recovery, zh: 故障恢复}
+group: {en: Reference, zh: 参考}
 about:
   en: How the leader uses SNAP to synchronise a server that is new or far behind.
   zh: Leader 如何用 SNAP 同步全新的或落后太多的服务器。
