@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram_panels.h"
 #include "ui/diagram/models/lesson_language.h"
+#include "ui/diagram/models/response_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -178,7 +179,7 @@ QString ClientCardPainter::sessionText(bool showsState) const {
 QString ClientCardPainter::responseText() const {
     if (client_.command.empty()) return {};
     if (client_.pending) return tr("waiting for the response");
-    const QStringList lines = fromUtf8(client_.response).split(u'\n', Qt::SkipEmptyParts);
+    const QStringList lines = responseTextOf(client_).split(u'\n', Qt::SkipEmptyParts);
     if (lines.isEmpty()) return {};
     const auto named = std::ranges::find_if(lines, [this](const QString& line) {
         return line.contains(QLatin1String(" = ")) &&
@@ -215,8 +216,8 @@ QString ClientCardPainter::explanation() const {
     if (!client_.label.empty()) lines += plainTextOf(client_.label).left(kLongestCardText);
     if (!client_.command.empty())
         lines += tr("Command: %1").arg(fromUtf8(client_.command).left(kLongestCardText));
-    if (!client_.response.empty())
-        lines += tr("Response: %1").arg(fromUtf8(client_.response).left(2 * kLongestCardText).trimmed());
+    if (const QString response = responseText(); !client_.pending && !response.isEmpty())
+        lines += tr("Response: %1").arg(response);
     return lines.join(u'\n');
 }
 

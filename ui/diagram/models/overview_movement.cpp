@@ -3,6 +3,7 @@
 #include "shell/grammar.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/diagram_values.h"
+#include "ui/diagram/models/response_text.h"
 #include "ui/diagram/models/server_style.h"
 
 #include <QCoreApplication>
@@ -72,12 +73,13 @@ TravellingMessages responsesOf(const OverviewInput::Step& step) {
             std::ranges::find(notifications, client.name, &zk::lesson::Notification::client);
         if (notification != notifications.end()) {
             response.text = MovementText::tr("Notification");
-            response.explanation = fromUtf8(notification->event + ' ' + notification->path);
+            response.explanation = MovementText::tr("A watch has fired: the server reports %1 for %2.")
+                                       .arg(fromUtf8(notification->event), fromUtf8(notification->path));
         } else if (client.command.empty() || client.pending) {
             continue;
         } else if (client.failed) {
             response.text = MovementText::tr("Failed");
-            response.explanation = fromUtf8(client.response);
+            response.explanation = responseTextOf(client);
             response.hue = Hue::Crashed;
         } else if (reads) {
             const std::string value = client.response.substr(0, client.response.find('\n'));

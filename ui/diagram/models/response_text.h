@@ -1,0 +1,14 @@
+// Translates the responses that a lesson's clients receive. The shell prints them in English, as zkCli does.
+// Use it on the GUI thread only.
+#pragma once
+
+#include "lesson/clients.h"
+
+#include <QString>
+
+namespace viv {
+
+// Returns the client's response in the current language. Values, paths and unusual errors are unchanged.
+QString responseTextOf(const zk::lesson::SceneClient& client);
+
+} // namespace viv
