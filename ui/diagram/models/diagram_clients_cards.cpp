@@ -25,6 +25,7 @@ class ClientCardPainter {
     ClientCardPainter(Canvas& canvas, const DiagramInput& input, const ClientCard& card)
         : canvas_(canvas), input_(input), card_(card), client_(card.client) {}
     void draw();
+    static QString explanationOf(zk::lesson::SceneClient::State state);
 
   private:
     using State = zk::lesson::SceneClient::State;
@@ -189,30 +190,25 @@ QString ClientCardPainter::responseText() const {
     return (named == lines.end() ? lines.front() : *named).left(kLongestCardText).simplified();
 }
 
-QString ClientCardPainter::explanation() const {
-    QStringList lines;
-    switch (client_.state) {
-    case State::Connecting:
-        lines += tr("This client is connecting to a server, and has no session yet.");
-        break;
+QString ClientCardPainter::explanationOf(State state) {
+    switch (state) {
+    case State::Connecting: return tr("This client is connecting to a server, and has no session yet.");
     case State::Connected:
-        lines += tr("This client has a session, and sends all of its requests to one server.");
-        break;
+        return tr("This client has a session, and sends all of its requests to one server.");
     case State::Disconnected:
-        lines +=
-            tr("This client has lost its connection. Unless it reconnects within the session timeout, its "
-               "session expires and its ephemeral znodes are deleted.");
-        break;
+        return tr("This client has lost its connection. Unless it reconnects within the session timeout, its "
+                  "session expires and its ephemeral znodes are deleted.");
     case State::Expired:
-        lines +=
-            tr("This client's session has expired, so its ephemeral znodes and its watches were deleted.");
-        break;
+        return tr("This client's session has expired, so its ephemeral znodes and its watches were deleted.");
     case State::Closed:
-        lines +=
-            tr("This client has closed its session, so its ephemeral znodes and its watches were deleted.");
-        break;
+        return tr(
+            "This client has closed its session, so its ephemeral znodes and its watches were deleted.");
     }
+    return {};
+}
 
+QString ClientCardPainter::explanation() const {
+    QStringList lines{explanationOf(client_.state)};
     if (!client_.label.empty()) lines += plainTextOf(client_.label).left(kLongestCardText);
     if (!client_.command.empty())
         lines += tr("Command: %1").arg(fromUtf8(client_.command).left(kLongestCardText));
@@ -328,6 +324,10 @@ QString ZnodeCardPainter::explanation() const {
 
 QString clientNameText(const std::string& name) {
     return name.empty() ? ClientCardPainter::tr("(unnamed)") : fromUtf8(name);
+}
+
+QString clientExplanation(const zk::lesson::SceneClient& client) {
+    return ClientCardPainter::explanationOf(client.state);
 }
 
 void drawClientCard(Canvas& canvas, const DiagramInput& input, const ClientCard& card) {

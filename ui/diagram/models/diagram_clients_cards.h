@@ -34,6 +34,8 @@ inline constexpr double kClientCardLine = 22, kClientCardPadding = 8;
 
 // Returns the name of a client for use in a sentence.
 QString clientNameText(const std::string& name);
+// Returns a sentence that explains the state of the client's session.
+QString clientExplanation(const zk::lesson::SceneClient& client);
 // These draw a card and add it to the description.
 void drawClientCard(Canvas& canvas, const DiagramInput& input, const ClientCard& card);
 void drawZnodeCard(Canvas& canvas, const ZnodeCard& card);

@@ -1,6 +1,7 @@
 #include "ui/diagram/models/diagram_overview.h"
 
 #include "ui/bridge/text.h"
+#include "ui/diagram/models/diagram_clients_cards.h"
 #include "ui/diagram/models/diagram_network.h"
 #include "ui/diagram/models/diagram_panels.h"
 #include "ui/diagram/models/diagram_servers.h"
@@ -272,7 +273,8 @@ void OverviewPainter::drawClient(const Client& client) {
     const QString name = clients_.size() == 1 || id.isEmpty() ? tr("Client") : tr("Client %1").arg(id);
     const QString description =
         tr("%1: %2.").arg(name, status.isEmpty() ? tr("on server %1").arg(client.state.server) : status);
-    canvas_.begin(Role::Client, QStringLiteral("client:") + id, description);
+    canvas_.begin(Role::Client, QStringLiteral("client:") + id,
+                  description + u'\n' + clientExplanation(client.state));
     canvas_.box(box, {isActive ? Hue::Ground : Hue::Raised},
                 {{isActive ? Hue::Text : Hue::Quiet}, client.state.holdsLock && isActive ? 5.0 : 2.5}, 12);
 
