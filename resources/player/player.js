@@ -1,7 +1,8 @@
 // Plays a lesson or a recording, step by step. ui/slides/views/web_player.cpp writes the data.
 //
 // Going forward follows the same order as the console: skip to the end of the step, show the question, reveal the answer,
-// and start the next step. Going back visits the same stops in reverse.
+// and start the next step. Going back visits the same stops in reverse. An exercise adds one step for its task, and one
+// for each action of its solution.
 'use strict';
 
 /**
@@ -11,8 +12,11 @@
  * @typedef {{ms: number, at: number, frames: number[][], status: number[], description: number[]}} Sample
  * @typedef {{ask: string, why: string, answers: string[], keys: string[], right: number}} Question
  *
+ * `met` is the number of goals that have been met at the end of the step.
+ * @typedef {{isTask: boolean, goals: string[], met: number}} Exercise
+ *
  * `playing` replaces the caption until the step is over, so that the caption does not reveal the result.
- * @typedef {{title: string, caption: string, playing?: string, isSentence?: boolean, question?: Question}} StepTexts
+ * @typedef {{title: string, caption: string, playing?: string, isSentence?: boolean, question?: Question, exercise?: Exercise}} StepTexts
  *
  * `texts` has an entry for each language.
  * @typedef {{texts: StepTexts[], samples: Sample[]}} Step
@@ -58,6 +62,8 @@ const duration = () => samples()[samples().length - 1].ms;
 const isOver = () => state.ms >= duration();
 const isRevealed = () => state.chosen.has(state.step);
 const isOpenQuestion = () => state.asks && !isRevealed();
+const isOpenTask = ({exercise} = stepTexts()) => Boolean(exercise && exercise.isTask) && state.step + 1 < show.steps.length;
+const hidesAnswer = () => isOpenQuestion() || isOpenTask();
 const isFinished = () => isOver() && state.step + 1 === show.steps.length && (!stepTexts().question || (state.asks && isRevealed()));
 
 // --- Rendering ---
@@ -117,6 +123,26 @@ function feedbackOn(question) {
   return state.chosen.get(state.step) === question.right ? `${words().correct} ${question.why}` : question.why;
 }
 
+/** @param {string[]} goals @param {number} met */
+function goalItems(goals, met) {
+  return goals.map((goal, index) => {
+    const item = create('li'), mark = create('span', index < met ? '✓' : '');
+    mark.setAttribute('role', 'img');
+    mark.setAttribute('aria-label', index < met ? words().met : words().goal);
+    item.className = index < met ? 'met' : '';
+    item.append(mark, goal);
+    return item;
+  });
+}
+
+// A goal gets its check mark when the step that meets it is over.
+function renderGoals() {
+  const {exercise} = stepTexts(), shown = isOver() || state.step === 0 ? exercise : show.steps[state.step - 1].texts[language].exercise;
+  byId('goals').replaceChildren(...(exercise ? goalItems(exercise.goals, shown ? shown.met : 0) : []));
+  byId('goals').hidden = !exercise;
+  byId('band').className = exercise ? 'exercise' : '';
+}
+
 function renderBand() {
   const {caption, playing = caption, isSentence} = stepTexts(), question = state.asks ? stepTexts().question : undefined;
   setText('caption', question ? '' : isOver() ? caption : playing);
@@ -152,6 +178,7 @@ function stepButton(step) {
 
 function forwardLabel() {
   if (isFinished()) return show.next ? words().next : show.index ? words().index : words().again;
+  if (isOpenTask()) return words().solve;
   return isOpenQuestion() ? words().reveal : words().forward;
 }
 
@@ -165,6 +192,7 @@ function setDisabled(id, isDisabled) {
 function render() {
   renderDiagram();
   renderBand();
+  renderGoals();
   const hasDots = show.steps.length > 1 && show.steps.length <= MOST_DOTS;
   setButtons('steps', hasDots ? show.steps.map((_, step) => stepButton(step)) : []);
   setText('subtitle', stepLabel(state.step));
@@ -180,14 +208,16 @@ function render() {
   writeAddress({step: String(state.step + 1)});
 }
 
-// Fills the part of the page that is printed: the end of every step with its question, and then the answers.
+// Fills the part of the page that is printed: the end of every step with its question, and then the answers and the solution.
 function renderHandout() {
   const answers = create('section');
   const sections = show.steps.map((step, index) => {
-    const {title, caption, question} = step.texts[language], section = create('section');
+    const {title, caption, question, exercise} = step.texts[language], section = create('section');
     const number = words().step.replace('%1', String(index + 1)).replace('%2', String(show.steps.length));
     const frame = step.samples[step.samples.length - 1].frames[2 * (language * show.views.length + state.view)];
     section.append(create('h2', [number, title].filter(Boolean).join(' · ')), diagram.copyOf(frame), create('p', caption));
+    if (exercise) section.appendChild(create('ol')).append(...goalItems(exercise.goals, exercise.met));
+    if (exercise && !exercise.isTask) section.className = 'solution';
     if (!question) return section;
 
     const choiceText = (/** @type {number} */ each) =>
@@ -198,9 +228,10 @@ function renderHandout() {
   });
 
   answers.id = 'solutions';
+  answers.append(...sections.filter(({className}) => className === 'solution'));
   answers.hidden = !answers.hasChildNodes();
   answers.prepend(create('h2', words().answers));
-  byId('handout').replaceChildren(...sections, answers);
+  byId('handout').replaceChildren(...sections.filter((section) => !answers.contains(section)), answers);
 }
 
 // --- Playback ---
@@ -303,7 +334,7 @@ function goBack() {
  * @param {MouseEvent} event
  */
 function pressForward(event) {
-  if (event.detail > 1 && isOpenQuestion()) return; // A double click must not reveal the answer.
+  if (event.detail > 1 && hidesAnswer()) return; // A double click must not reveal the answer.
   if (!isFinished() || show.next) return goForward();
   if (show.index) return location.assign(linkTo(show.index));
   state.chosen.clear();
@@ -350,7 +381,7 @@ addEventListener('keydown', (event) => {
   const action = actionOf(event);
   if (!action) return;
   event.preventDefault();
-  if (!(event.repeat && action === goForward && isOpenQuestion())) action(); // A held key stops at a question.
+  if (!(event.repeat && action === goForward && hidesAnswer())) action(); // A held key stops at a question or a task.
 });
 // Rendering rewrites the address, so the position comes from the event.
 addEventListener('hashchange', ({newURL}) => {

@@ -52,6 +52,15 @@ steps:
     do: [start all, "A@1: create /db sqlite"]
     until: all have committed /db
 """
+HOMEWORK = """
+title: Homework
+steps:
+  - title: Three servers start.
+    do: start all
+    until: [3 is LEADING, all serve]
+  - title: Replace the leader
+    goals: [{text: Elect server 2., when: 2 is LEADING}]
+"""
 # Returns what a reader sees.
 SEEN = """(() => {
   const text = (id) => document.getElementById(id).textContent, all = (selector) => [...document.querySelectorAll(selector)];
@@ -63,6 +72,7 @@ SEEN = """(() => {
   return {
     caption: text('caption'), ask: text('ask'), why: text('why'), clock: text('clock'), subtitle: text('subtitle'),
     answers: all('#answers span').map((each) => each.textContent), marks: all('#answers button').map((each) => each.className),
+    goals: all('#goals li').map((each) => each.textContent), forward: text('forward'),
     drawn: all('#diagram text').map((each) => each.textContent), description: svg.getAttribute('aria-label'),
     plays: document.getElementById('play').getAttribute('aria-pressed') === 'true',
     misfits: all('#diagram text').filter((each) => each.getBBox().width > each.textLength.baseVal.value + 6)
@@ -101,6 +111,16 @@ UNREADABLE = """((leastSize) => {
     byId('theme').click();
   }
   return faults;
+})"""
+
+# Visits the end of every step, and returns the distinct values that a function lists for them.
+COLLECT = """((list) => {
+  const all = (selector) => [...document.querySelectorAll(selector)];
+  return [...new Set(show.steps.flatMap((_, step) => {
+    startStep(step);
+    pauseAt(duration());
+    return list(all);
+  }))];
 })"""
 
 scratch = tempfile.TemporaryDirectory()
@@ -168,6 +188,10 @@ class BrowserTest(unittest.TestCase):
         seen = self.browser.evaluate(SEEN)
         self.assertEqual((seen["overflow"], seen["outside"], seen["misfits"]), (0, [], []))
         return seen
+
+    def collect(self, expression):
+        """Evaluates a list at the end of every step. `all(selector)` returns the matching elements."""
+        return self.browser.evaluate(f"{COLLECT}((all) => {expression})")
 
     def picture(self, name):
         if PICTURES:
@@ -253,8 +277,91 @@ class Course(BrowserTest):
     def test_a_small_phone_scrolls_instead_of_shrinking_the_diagram(self):
         self.open(self.course / "five-one-after-another.html", "language=en", "phone", motion="reduce")
         self.browser.set_screen(360, 640, True)
-        faults = self.browser.evaluate(f"{UNREADABLE}(9)")
-        self.assertEqual([fault for fault in faults if "scale" in fault], [])
+        self.assertEqual([fault for fault in self.browser.evaluate(f"{UNREADABLE}(9)") if "the page scrolls" not in fault], [])
+
+    def test_no_message_covers_a_value_on_a_phone(self):
+        self.open(self.course / "expired-lock.html", "language=en", "phone")
+        covered = self.collect("""all('#diagram text').filter((each) => each.textContent === 'Heartbeat').flatMap((label) => {
+            const pill = label.parentElement.getBoundingClientRect();
+            const isCovered = (box) => box.left < pill.right && box.right > pill.left && box.top < pill.bottom && box.bottom > pill.top;
+            return all('#diagram text').filter((each) => each.textContent.includes(' = '))
+              .map((each) => isCovered(each.getBoundingClientRect()));
+        })""")
+        self.assertEqual(covered, [False])
+
+    def test_the_status_is_complete_in_a_narrow_window(self):
+        for file, language in itertools.product(("logical-clock.html", "stop-writes.html"), LANGUAGES):
+            self.open(self.course / file, f"language={language}")
+            self.browser.set_screen(900, 720, False)
+            self.assertEqual(self.collect("all('#status').map((each) => each.scrollWidth > each.clientWidth)"), [False], file)
+
+    def test_the_votes_have_no_heading_above_an_empty_column(self):
+        self.open(self.course / "logical-clock.html", "language=en")
+        filled = self.collect("""all('#diagram text').filter((each) => each.textContent.startsWith('Reason')).map((heading) => {
+            const {left, bottom} = heading.getBoundingClientRect();
+            return all('#diagram text').map((each) => each.getBoundingClientRect())
+              .some((box) => Math.abs(box.left - left) < 2 && box.top > bottom);
+        })""")
+        self.assertEqual(filled, [True])
+
+    def test_each_server_client_and_message_of_the_first_lessons_is_explained_in_words(self):
+        for file in self.files[:5]:
+            self.open(self.course / file, "language=en")
+            self.assertEqual(self.collect("""all('#diagram text').filter((each) => /^(Client|Server|Heartbeat|OK)/.test(each.textContent))
+                                             .map((each) => Boolean(each.closest('[data-explanation]')))"""), [True], file)
+            for explanation in self.collect("all('#diagram [data-explanation]').map((each) => each.dataset.explanation)"):
+                self.assertRegex(explanation, r"[a-z]+ [a-z]+|^Command: |^Server \d: (epoch|zxid) ", file)
+                self.assertNotIn("cZxid", explanation, file)
+
+    def test_captions_that_are_easy_to_misread_agree_with_their_diagrams(self):
+        self.open(self.course / "leader-crashes.html", "step=5&language=en", motion="reduce")
+        seen = self.seen("PageDown", "PageDown")
+        self.assertEqual(("server 2 lacks x = 8" in seen["why"], seen["drawn"].count("x = 8")), (True, 2))
+        self.open(self.course / "first-election.html", "step=9&language=en", motion="reduce")
+        self.assertIn("zxid 1·2", self.seen()["drawn"])
+        self.assertIn("Connecting the client was the first change", self.seen("PageDown")["caption"])
+        self.open(self.course / "expired-lock.html", "step=10&language=en", motion="reduce")
+        seen = self.seen()
+        self.assertEqual(("wrongly believes" in seen["caption"], seen["drawn"].count("lock = B")), (True, 3))
+
+    def test_chinese_pages_have_no_english_output_of_the_shell(self):
+        texts = []
+        for file in self.files:
+            self.open(self.course / file, "language=zh_CN")
+            texts += self.collect("""[...all('#diagram text, #band').map((each) => each.textContent), diagram.svg.ariaLabel,
+                                      ...all('#diagram [data-explanation]').map((each) => each.dataset.explanation)]""")
+        english = r"\bCreated\b|Node (does|already)|not valid|Ephemerals|KeeperErrorCode|ctime|WATCHER"
+        self.assertEqual([text for text in texts if re.search(english, text)], [])
+        self.assertIn("节点已存在：/lock", texts)
+
+    def test_an_exercise_appears_as_its_task_and_then_its_solution(self):
+        self.open(self.course / "first-write.html", "step=16&language=en", motion="reduce")
+        goals = ["Crash server 1.", "Commit x = 8 on the other two servers."]
+        task = self.seen()
+        self.assertEqual((task["subtitle"], task["caption"]), ("Step 16 of 18 · Exercise", "Write while a server is down"))
+        self.assertEqual((task["goals"], task["forward"], task["drawn"].count("x = 5")), (goals, "Show the solution", 3))
+        self.browser.call("Input.dispatchKeyEvent", type="keyDown", key="ArrowRight", autoRepeat=True)
+        self.browser.evaluate("document.getElementById('forward').dispatchEvent(new MouseEvent('click', {detail: 2}))")
+        self.assertEqual(self.seen(), task, "A held key and a double click stop at the task.")
+
+        first = self.seen("PageDown")
+        self.assertEqual((first["subtitle"], first["caption"]), ("Step 17 of 18 · Solution", "Crash server 1"))
+        self.assertEqual((first["goals"], "CRASHED" in first["drawn"]), (["✓" + goals[0], goals[1]], True))
+        last = self.seen("PageDown")
+        self.assertRegex(last["caption"], "^Client A: set /x 8\nSolved. Two of three servers are a quorum")
+        self.assertEqual((last["goals"], last["drawn"].count("x = 8")), (["✓" + goal for goal in goals], 2))
+        self.assertEqual(self.seen("Home")["goals"], first["goals"], "The check mark appears at the end of its step.")
+
+        self.browser.call("Page.printToPDF")
+        printed = self.browser.evaluate("[...document.getElementById('handout').children].map((each) => each.textContent)")
+        self.assertEqual(len(printed), 17)
+        self.assertIn(goals[1], printed[-2])
+        self.assertRegex(printed[-1], "(?s)^Answers.*No, two servers are enough.*Crash server 1.*Solved")
+
+    def test_the_index_lists_the_reference_after_the_short_lessons_and_the_exercises(self):
+        self.open(self.course / "index.html", "language=en")
+        self.assertEqual(self.browser.evaluate("[...document.querySelectorAll('#groups h2')].map((each) => each.textContent)"),
+                         ["Start here", "More about the servers", "Building applications", "Exercises", "Reference", "More lessons"])
 
     def test_links_keep_the_language_and_the_theme(self):
         browser, place = self.browser, "[location.pathname.split('/').pop(), document.documentElement.lang, document.title]"
@@ -346,6 +453,14 @@ class TeachersLesson(BrowserTest):
                 self.assertIn(text, part)
         self.assertNotIn("larger ID wins", first + second)
         self.assertEqual(self.browser.evaluate("document.documentElement.dataset.theme"), "dark")
+
+    def test_an_exercise_without_a_solution_ends_with_its_task(self):
+        (FOLDER / "homework.yaml").write_text(HOMEWORK)
+        export("--export-lesson", FOLDER / "homework.yaml", "--output", FOLDER / "homework.html")
+        self.open(FOLDER / "homework.html", "language=en", motion="reduce")
+        task = self.seen("PageDown")
+        self.assertEqual((task["subtitle"], task["forward"]), ("Step 2 of 2 · Exercise", "Start again"))
+        self.assertEqual((task["goals"], "LEADING" in task["drawn"]), (["Elect server 2."], True))
 
     def test_the_clicker_works_whichever_control_has_the_focus(self):
         self.open(self.page, motion="reduce")
@@ -469,9 +584,11 @@ class CommandLine(unittest.TestCase):
         output = ("--output", FOLDER / "broken.html")
         self.assertFails(1, "broken.yaml:4:", "--export-lesson", FOLDER / "broken.yaml", *output)
         self.assertFails(1, "“nothing” is neither a file nor a built-in lesson", "--export-lesson", "nothing", *output)
+        (FOLDER / "wrong.yaml").write_text(HOMEWORK + "    solution: [crash 1]\n")
+        self.assertFails(1, "its solution does not meet all goals", "--export-lesson", FOLDER / "wrong.yaml", *output)
         (FOLDER / "index.yaml").write_text(OWN_LESSON)
         self.assertFails(1, "two pages named index.html", "--export-course", FOLDER / "unused", FOLDER / "index.yaml")
-        self.assertFails(2, "requires --output", "--export-lesson", "three-together")
+        self.assertFails(2, "requires --output", "--export-lesson", "first-election")
         self.assertFails(2, "is empty", "--export-course", "")
         self.assertFails(2, "--ensemble cannot be used", "--export-course", FOLDER / "unused", "--ensemble", "3")
 

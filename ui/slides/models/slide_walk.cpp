@@ -1,10 +1,12 @@
 #include "ui/slides/models/slide_walk.h"
 
+#include "lesson/exercise.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/lesson_language.h"
 #include "ui/replay/models/replay_text.h"
+#include "ui/slides/models/turn_text.h"
 
 #include <algorithm>
 #include <utility>
@@ -49,17 +51,35 @@ void SlideWalk::start(const Sampling& sampling) {
     connect(&pace_, &QTimer::timeout, this, &SlideWalk::proceed);
     if (!isLesson()) return pace_.start();
     awaitsStep_ = true;
-    stage_->openSimulation(lesson_.value().simulation(),
-                           guarded(this, [this](const auto& opened) { beginLesson(opened); }));
+    openLesson(lesson_.value());
 }
 
-void SlideWalk::beginLesson(const zk::Result<zk::ensemble::Stage::Opened>& opened) {
+// A file with only an exercise has no steps before the task.
+std::size_t SlideWalk::lessonStepCount() const {
+    const zk::lesson::Lesson& lesson = lesson_.value();
+    const std::size_t steps = lesson.isAttempt() ? 0 : lesson.steps.size();
+    if (!includesExercise_ || !lesson.exercise) return std::max<std::size_t>(steps, 1);
+    return steps + 1 + lesson.exercise->solution.size();
+}
+
+// An exercise runs on a new simulation, which replaces that of the lesson.
+void SlideWalk::openLesson(zk::lesson::Lesson lesson) {
+    play_.reset();
+    ensemble_.reset();
+    const zk::ensemble::SimulationOptions options = lesson.simulation();
+    stage_->openSimulation(options, guarded(this, [this, lesson = std::move(lesson)](const auto& opened) {
+                               beginLesson(lesson, opened);
+                           }));
+}
+
+void SlideWalk::beginLesson(const zk::lesson::Lesson& lesson,
+                            const zk::Result<zk::ensemble::Stage::Opened>& opened) {
     if (!opened) return finish(zk::makeError(opened.error().sentence()));
 
     simulation_ = std::make_unique<LiveEnsemble>(opened->ensemble, false);
     ensemble_ = std::make_unique<ClassroomEnsemble>(*simulation_, opened->dialer,
                                                     ClassroomEnsemble::TimeSource::External);
-    play_ = std::make_unique<LessonPlayback>(lesson_.value(), *ensemble_, *opened);
+    play_ = std::make_unique<LessonPlayback>(lesson, *ensemble_, *opened);
     connect(play_.get(), &LessonPlayback::changed, this, &SlideWalk::awaitStep);
 }
 
@@ -73,9 +93,9 @@ void SlideWalk::finish(const zk::Result<void>& result) {
     Q_EMIT finished(result);
 }
 
-// Resumes the walk when the lesson's step has run.
+// Resumes the walk when the lesson's step has run. An attempt runs its whole set-up at once.
 void SlideWalk::awaitStep() {
-    if (!awaitsStep_ || play()->isBusy()) return;
+    if (!awaitsStep_ || play()->isBusy() || (play()->isAttempt() && !play()->isLast())) return;
     awaitsStep_ = false;
     pace_.start();
 }
@@ -110,7 +130,7 @@ void SlideWalk::proceed() {
     ensemble().playback().seek(latest_.moment);
 
     const double steps = double(step_ + 1) - double(stops_.size()) / double(planned_);
-    Q_EMIT progressed(int(100 * steps / double(isLesson() ? lesson_.value().steps.size() : starts_.size())));
+    Q_EMIT progressed(int(100 * steps / double(isLesson() ? lessonStepCount() : starts_.size())));
     Q_EMIT reached(latest_);
 }
 
@@ -119,8 +139,9 @@ void SlideWalk::planLessonStep() {
     if (const zk::Sentence problem = play()->problem())
         return finish(translatedError(tr("Cannot export the lesson “%1” because step %2 failed. %3")
                                           .arg(slide().title, countText(step_ + 1), fromCore(problem))));
-    const zk::lesson::StepResult& played = play()->played()[step_];
-    plan(played.isSetUp ? played.until : played.from, played.until, sampling_.mostPerStep);
+    const zk::lesson::StepResult& played = play()->played()[play()->step()];
+    const bool isTask = play()->isAttempt() && solutionText().isEmpty();
+    plan(played.isSetUp || isTask ? played.until : played.from, played.until, sampling_.mostPerStep);
 }
 
 void SlideWalk::planRecordingStep() {
@@ -171,13 +192,39 @@ void SlideWalk::plan(Instant from, Instant until, int most) {
 
 // Shows the question, reveals the answer or starts the next step.
 void SlideWalk::continueLesson() {
-    if (play()->isFinished()) return finish({});
+    if (play()->isFinished()) return continueExercise();
     play()->goForward();
     if (play()->step() == step_) {
         latest_.kind = play()->isUnanswered() ? Stop::Kind::Question : Stop::Kind::Answer;
         return Q_EMIT reached(latest_);
     }
-    step_ = play()->step();
+    awaitNextStep();
+}
+
+// Starts the task or the next line of its solution, or ends the walk.
+void SlideWalk::continueExercise() {
+    const zk::lesson::Lesson& lesson = lesson_.value();
+    if (!includesExercise_ || !lesson.exercise) return finish({});
+    if (!play()->isAttempt()) {
+        awaitNextStep();
+        return openLesson(zk::lesson::beginAttempt(lesson));
+    }
+
+    const std::vector<std::string>& solution = lesson.exercise->solution;
+    if (solution.empty() || play()->isSolved()) return finish({});
+    const std::size_t next = zk::lesson::linesOf(play()->lesson()).size();
+    if (next == solution.size())
+        return finish(translatedError(
+            tr("Cannot export the lesson “%1” because its solution does not meet all goals. For details, run "
+               "viv lesson check.")
+                .arg(title())));
+
+    awaitNextStep();
+    if (const auto added = play()->act(solution[next]); !added) finish(added);
+}
+
+void SlideWalk::awaitNextStep() {
+    ++step_;
     planned_ = 0;
     pace_.stop();
     awaitsStep_ = true;
@@ -197,6 +244,12 @@ DiagramInput SlideWalk::diagramInput() const {
     DiagramInput input = diagramInputOf(ensemble(), play());
     if (!isLesson()) input.view = view_;
     return input;
+}
+
+QString SlideWalk::solutionText() const {
+    if (!isLesson()) return {};
+    const zk::lesson::Step& step = play()->shown();
+    return step.turn && !step.turn->line.empty() ? turnText(step) : QString();
 }
 
 QString SlideWalk::title() const {

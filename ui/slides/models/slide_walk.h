@@ -48,6 +48,9 @@ class SlideWalk : public QObject {
     SlideWalk(const Recording& source, const std::vector<const Replay*>& replays, QString title, View view);
     ~SlideWalk() override;
 
+    // Makes the walk continue after a lesson's steps: one step shows the task of its exercise, and one more
+    // follows for each line of the solution. Call it before start().
+    void includeExercise() { includesExercise_ = true; }
     void start(const Sampling& sampling);
     // Ends the walk early, without emitting finished(). It may be called while reached() is being emitted.
     void cancel();
@@ -61,6 +64,8 @@ class SlideWalk : public QObject {
     // These describe the latest stop, in the current language.
     DiagramInput diagramInput() const;
     Slide slide() const;
+    // Returns the action of a step of the solution, or an empty string for any other step.
+    QString solutionText() const;
 
   Q_SIGNALS:
     void reached(const viv::SlideWalk::Stop& stop);
@@ -71,7 +76,9 @@ class SlideWalk : public QObject {
   private:
     ClassroomEnsemble& ensemble() const { return *ensemble_; }
     LessonPlayback* play() const { return play_.get(); }
-    void beginLesson(const zk::Result<zk::ensemble::Stage::Opened>& opened);
+    std::size_t lessonStepCount() const;
+    void openLesson(zk::lesson::Lesson lesson);
+    void beginLesson(const zk::lesson::Lesson& lesson, const zk::Result<zk::ensemble::Stage::Opened>& opened);
     void awaitStep();
     void proceed();
     void visitReplayStep();
@@ -79,6 +86,8 @@ class SlideWalk : public QObject {
     void planRecordingStep();
     void plan(Instant from, Instant until, int most);
     void continueLesson();
+    void continueExercise();
+    void awaitNextStep();
     void finish(const zk::Result<void>& result);
 
     const std::optional<zk::lesson::Lesson> lesson_;
@@ -99,6 +108,7 @@ class SlideWalk : public QObject {
     std::size_t step_ = 0;
     std::size_t planned_ = 0; // The number of stops that were planned for the step, or 0 before that.
     bool awaitsStep_ = false; // The lesson's step is running in the background.
+    bool includesExercise_ = false;
 };
 
 } // namespace viv

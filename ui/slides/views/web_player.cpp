@@ -53,6 +53,7 @@ void WebPlayer::render() {
     connect(walk_.get(), &SlideWalk::reached, this, &WebPlayer::add);
     connect(walk_.get(), &SlideWalk::progressed, this, &WebPlayer::progressed);
     connect(walk_.get(), &SlideWalk::finished, this, &WebPlayer::finish);
+    walk_->includeExercise();
     walk_->start(kPageSampling);
 }
 
@@ -100,6 +101,23 @@ QJsonObject WebPlayer::sample(const SlideWalk::Stop& stop) {
             {QStringLiteral("description"), descriptions}};
 }
 
+// Returns the texts of an exercise's task, or of one step of its solution.
+QJsonObject WebPlayer::exerciseTexts(const SlideStep& step) const {
+    const SlideExercise& exercise = step.exercise.value();
+    const QString action = walk_->solutionText();
+    const bool isTask = action.isEmpty();
+    const QString heading = isTask ? step.title : action;
+    const QString note = isTask || exercise.isSolved() ? exercise.note : QString();
+
+    const QJsonObject progress{{QStringLiteral("isTask"), isTask},
+                               {QStringLiteral("goals"), QJsonArray::fromStringList(exercise.goals)},
+                               {QStringLiteral("met"), int(exercise.met)}};
+    return {{QStringLiteral("title"), isTask ? tr("Exercise") : tr("Solution")},
+            {QStringLiteral("playing"), heading},
+            {QStringLiteral("caption"), note.isEmpty() ? heading : heading + u'\n' + note},
+            {QStringLiteral("exercise"), progress}};
+}
+
 QJsonArray WebPlayer::stepTexts() const {
     QJsonArray all;
     page_.inEachLanguage([&] {
@@ -108,6 +126,8 @@ QJsonArray WebPlayer::stepTexts() const {
         const QString part = slide.title == walk_->title() ? QString() : slide.title;
         const SlideStep step =
             walk_->diagramInput().lesson.value_or(SlideStep{part, slide.note.value_or(QString())});
+
+        if (step.exercise) return all.append(exerciseTexts(step));
 
         QJsonObject texts{{QStringLiteral("title"), step.title}, {QStringLiteral("caption"), step.text}};
         if (walk_->isLesson()) texts[QStringLiteral("playing")] = step.title;
@@ -127,6 +147,9 @@ QJsonObject WebPlayer::pageTexts() const {
         {"play", tr("Play or pause (Space)")},
         {"forward", tr("Continue")},
         {"reveal", tr("Show the answer")},
+        {"solve", tr("Show the solution")},
+        {"goal", tr("Goal:")},
+        {"met", tr("Goal met:")},
         {"next", tr("Next lesson")},
         {"again", tr("Start again")},
         {"time", tr("Playback position")},

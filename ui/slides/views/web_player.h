@@ -38,6 +38,7 @@ class WebPlayer : public ExportJob {
     std::size_t viewCount() const;
     void add(const SlideWalk::Stop& stop);
     QJsonObject sample(const SlideWalk::Stop& stop);
+    QJsonObject exerciseTexts(const SlideStep& step) const;
     QJsonArray stepTexts() const;
     QJsonObject pageTexts() const;
     void finish(const zk::Result<void>& result);

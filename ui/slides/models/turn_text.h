@@ -1,0 +1,14 @@
+// Describes the actions of an exercise's solution. Use it on the GUI thread only.
+#pragma once
+
+#include "lesson/lesson.h"
+
+#include <QString>
+
+namespace viv {
+
+// Returns an instruction in the current language, such as "Crash server 3". The step must be a turn with an
+// action or a wait. An unusual action is returned as it is written in the lesson's file.
+QString turnText(const zk::lesson::Step& step);
+
+} // namespace viv
