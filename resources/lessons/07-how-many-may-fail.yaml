@@ -65,10 +65,13 @@ steps:
     show: overview
     draw: [values, states]
     do: start 1
-    until: ["1, 3 and 4 serve", "1, 3 and 4 have the same log", "1, 3 and 4 have committed /x"]
+    until: ["1, 3 and 4 serve", "1, 3 and 4 have committed /x", 1 and 4 have the same log, A receives SyncConnected]
     within: 90 s
   - title:
-      en: Five servers tolerate two failures, and three servers tolerate only one.
-      zh: 五台服务器能容忍两台故障，三台则只能容忍一台。
+      en: "The client is served again: five servers tolerate two failures, but not three."
+      zh: 客户端又能读取了：五台服务器能容忍两台故障，三台故障就不行。
     show: overview
+    draw: [clients, values, states]
+    do: "A: get /x"
+    until: A receives 8
 end: [4 is LEADING, "1, 3 and 4 serve"]

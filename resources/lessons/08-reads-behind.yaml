@@ -30,7 +30,7 @@ steps:
     show: overview
     messages: [REQUEST]
     do: "B: set -s /x 8"
-    until: 3 has received REQUEST from 2
+    until: 2 has sent REQUEST to 3
   - title:
       en: Servers 2 and 3 are a quorum, so they commit the write.
       zh: 服务器 2 和 3 已经过半，于是提交了这次写入。

@@ -19,7 +19,6 @@ steps:
       zh: 服务器 1 停止运行，它的日志停在 zxid 1·2。
     show: overview
     do: stop 1
-    until: 1 is STOPPED
   - title:
       en: The other two servers commit x = 8, which gets zxid 1·3.
       zh: 另外两台提交了 x = 8，它的 zxid 是 1·3。
@@ -36,8 +35,8 @@ steps:
         - {en: When it has caught up, zh: 赶上进度之后}
       right: 3
       why:
-        en: A follower accepts clients only after it has received the writes that it missed.
-        zh: Follower 要先补上错过的写入，才会接受客户端。
+        en: "Before it accepts clients, it needs a DIFF: only the transactions that it has missed."
+        zh: 它要先收到 DIFF，即自己错过的那些事务，才会接受客户端。
   - title:
       en: Server 1 restarts, finds the leader, and asks to join it with FOLLOWERINFO.
       zh: 服务器 1 重启后找到 Leader，发送 FOLLOWERINFO 请求加入。
@@ -58,14 +57,14 @@ steps:
     messages: [ACKEPOCH]
     until: 1 has sent ACKEPOCH to 3
   - title:
-      en: "The leader sends a DIFF: only the transactions that server 1 lacks."
-      zh: Leader 发来 DIFF，即服务器 1 缺少的那些事务。
+      en: The leader sends only the transaction that server 1 lacks, x = 8.
+      zh: Leader 只发来服务器 1 缺少的事务，也就是 x = 8。
     show: overview
     messages: [DIFF]
     until: 3 has sent DIFF to 1
   - title:
-      en: Server 1 stores x = 8, and replies with an acknowledgement, or ACK.
-      zh: 服务器 1 存好 x = 8，回复一个确认 (ACK)。
+      en: Server 1 stores that transaction in its log, and acknowledges it.
+      zh: 服务器 1 把这个事务写入日志，然后回复确认。
     show: overview
     messages: [ACK]
     until: [1 has sent ACK to 3, all have the same log]

@@ -75,14 +75,14 @@ steps:
     labels:
       B: {en: holds the lock, zh: 持有锁}
   - title:
-      en: Client B exits, which also deletes its znode and notifies client C.
-      zh: 客户端 B 退出，它的节点同样被删除，客户端 C 收到通知。
+      en: Client B releases the lock in turn, which notifies client C.
+      zh: 客户端 B 用完后也释放锁，这回轮到客户端 C 收到通知。
     show: clients
-    do: "B: quit"
+    do: "B: delete /lock/n-0000000001"
     until: C receives NodeDeleted /lock/n-0000000001
     holders: []
     labels:
-      B: {en: has left, zh: 已退出}
+      B: {en: released the lock, zh: 已释放锁}
       C: {en: notified, zh: 收到通知}
   - title:
       en: Client C checks the list too, so the clients get the lock in order.

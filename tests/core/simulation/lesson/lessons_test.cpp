@@ -191,7 +191,6 @@ std::vector<CourseTerm> courseTerms() {
         {{"looking", "looking"}, {"LOOKING for a leader", "正在寻找 Leader"}},
         {{"transaction", "事务"}, {"called a transaction", "称为一个事务"}},
         {{"a diff", "diff"}, {"DIFF: only the transactions", "DIFF，即"}},
-        {{"acknowledg", "(ack)"}, {"acknowledgement, or ACK", "确认 (ACK)"}},
         {{"persistent", "持久"}, {"until a client deletes it", "直到有客户端删除它"}},
         {{"sequential", "顺序节点"}, {"appends a counter", "追加一个序号"}},
         {{"version", "版本"}, {"has a version number", "都有版本号"}},
