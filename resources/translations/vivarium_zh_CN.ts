@@ -14675,6 +14675,10 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>Write</source>
         <translation>写入</translation>
     </message>
+    <message>
+        <source>A watch has fired: the server reports %1 for %2.</source>
+        <translation>监听已触发：服务器报告 %2 发生了 %1。</translation>
+    </message>
 </context>
 <context>
     <name>NetworkText</name>
@@ -16334,6 +16338,45 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
 </context>
 <context>
+    <name>ResponseText</name>
+    <message>
+        <source>Created %1</source>
+        <translation>已创建 %1</translation>
+    </message>
+    <message>
+        <source>Node does not exist: %1</source>
+        <translation>节点不存在：%1</translation>
+    </message>
+    <message>
+        <source>Node already exists: %1</source>
+        <translation>节点已存在：%1</translation>
+    </message>
+    <message>
+        <source>Node not empty: %1</source>
+        <translation>节点还有子节点：%1</translation>
+    </message>
+    <message>
+        <source>version No is not valid : %1</source>
+        <translation>版本不匹配：%1</translation>
+    </message>
+    <message>
+        <source>Insufficient permission : %1</source>
+        <translation>权限不足：%1</translation>
+    </message>
+    <message>
+        <source>Ephemerals cannot have children: %1</source>
+        <translation>临时节点不能有子节点：%1</translation>
+    </message>
+    <message>
+        <source>KeeperErrorCode = ConnectionLoss for %1</source>
+        <translation>连接已断开：%1</translation>
+    </message>
+    <message>
+        <source>KeeperErrorCode = SessionExpired for %1</source>
+        <translation>会话已过期：%1</translation>
+    </message>
+</context>
+<context>
     <name>Script</name>
     <message numerus="yes">
         <source>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</source>
@@ -16977,6 +17020,33 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Znodes that existed only briefly at that time may not be restored.</source>
         <translation>当时只短暂存在的节点可能不会恢复。</translation>
+    </message>
+</context>
+<context>
+    <name>TurnText</name>
+    <message>
+        <source>Wait one minute</source>
+        <translation>等待一分钟</translation>
+    </message>
+    <message>
+        <source>Client %1: %2</source>
+        <translation>客户端 %1：%2</translation>
+    </message>
+    <message>
+        <source>Restore all links</source>
+        <translation>恢复所有链路</translation>
+    </message>
+    <message>
+        <source>Cut the link between servers %1 and %2</source>
+        <translation>切断服务器 %1 和 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>Separate server %1 from the others</source>
+        <translation>把服务器 %1 与其他服务器隔开</translation>
+    </message>
+    <message>
+        <source>Separate servers %1 from the others</source>
+        <translation>把服务器 %1 与其他服务器隔开</translation>
     </message>
 </context>
 <context>
@@ -30415,6 +30485,10 @@ Double-click for details</source>
         <source>Leader election</source>
         <translation>Leader 选举</translation>
     </message>
+    <message>
+        <source>Cannot export the lesson “%1” because its solution does not meet all goals. For details, run viv lesson check.</source>
+        <translation>无法导出课程“%1”，因为它的参考答案没有达成所有目标。要了解详情，请运行 viv lesson check。</translation>
+    </message>
 </context>
 <context>
     <name>viv::SpaceModel</name>
@@ -32533,6 +32607,26 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Answers</source>
         <translation>答案</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Solution</source>
+        <translation>参考答案</translation>
+    </message>
+    <message>
+        <source>Show the solution</source>
+        <translation>显示参考答案</translation>
+    </message>
+    <message>
+        <source>Goal:</source>
+        <translation>目标：</translation>
+    </message>
+    <message>
+        <source>Goal met:</source>
+        <translation>已达成目标：</translation>
     </message>
 </context>
 <context>
