@@ -104,8 +104,8 @@ steps:
     setup: [start all, "A@1: create -e /lock A", "B@2: stat -w /lock"]
     goals:
       - text:
-          en: Make the lock of client A disappear.
-          zh: 让客户端 A 的锁消失。
+          en: Let client B see the lock of client A disappear.
+          zh: 让客户端 B 看到客户端 A 的锁消失。
         when: [B receives NodeDeleted]
       - text:
           en: Give the lock to client B.

@@ -17048,6 +17048,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <source>Separate servers %1 from the others</source>
         <translation>把服务器 %1 与其他服务器隔开</translation>
     </message>
+    <message>
+        <source>Pause client %1</source>
+        <translation>暂停客户端 %1</translation>
+    </message>
+    <message>
+        <source>Resume client %1</source>
+        <translation>恢复客户端 %1</translation>
+    </message>
 </context>
 <context>
     <name>UndoConfirmation</name>
@@ -21946,10 +21954,6 @@ This lab runs in another process.</source>
 <context>
     <name>viv::ExerciseBar</name>
     <message>
-        <source>Client %1: %2</source>
-        <translation>客户端 %1：%2</translation>
-    </message>
-    <message>
         <source>Hint</source>
         <translation>提示</translation>
     </message>
@@ -22060,14 +22064,6 @@ This lab runs in another process.</source>
     <message>
         <source>Attempts (*.json)</source>
         <translation>作答文件 (*.json)</translation>
-    </message>
-    <message>
-        <source>Pause client %1</source>
-        <translation>暂停客户端 %1</translation>
-    </message>
-    <message>
-        <source>Resume client %1</source>
-        <translation>恢复客户端 %1</translation>
     </message>
     <message>
         <source>Clients</source>
@@ -24183,6 +24179,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>You have finished the course. Try an exercise next.</source>
         <translation>你已学完入门课。接下来试试练习吧。</translation>
+    </message>
+    <message>
+        <source>&amp;Your own ensemble…</source>
+        <translation>您自己的集群(&amp;Y)…</translation>
+    </message>
+    <message>
+        <source>Start three real servers by hand, and have each stage checked</source>
+        <translation>手动启动三台真实的服务器，并检查每个阶段</translation>
     </message>
 </context>
 <context>

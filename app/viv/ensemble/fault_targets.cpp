@@ -3,6 +3,8 @@
 #include "base/parse.h"
 #include "base/session_id.h"
 #include "net/clock.h"
+#include "summary/sequence.h"
+#include "tree/path.h"
 
 #include <CLI/CLI.hpp>
 
@@ -46,6 +48,17 @@ Result<Sid> awaitRole(const ensemble::Ensemble& lab, const std::string& role, co
         "The lab has no active %1 to select. Specify a server ID, which viv ensemble status lists.", role));
 }
 
+// Returns the ephemeral sequential child of `path` with the lowest number, or else `path` itself.
+std::string firstContender(const admin::NodeStatus& status, const std::string& path) {
+    std::vector<std::string> children;
+    for (const auto& [session, paths] : status.ephemeralsBySession)
+        for (const std::string& each : paths)
+            if (tree::parentOf(each) == path) children.emplace_back(tree::nameOf(each));
+
+    const std::vector<summary::Sequenced> line = summary::inSequence(children);
+    return line.empty() ? path : tree::join(path, line.front().name);
+}
+
 // A server's status lists the owners, whatever the znodes' ACLs are.
 Result<SessionId> ephemeralOwner(ensemble::Ensemble& lab, const std::string& path) {
     const auto leader = awaitRole(lab, "leader", {});
@@ -57,8 +70,10 @@ Result<SessionId> ephemeralOwner(ensemble::Ensemble& lab, const std::string& pat
             "Cannot find the owner of %1, because the lab has no active leader. Try again when it has one.",
             path));
 
+    const std::string owned = firstContender(*status, path);
+    if (owned != path) std::cerr << "The first in line is " << withoutControls(owned) << "\n";
     for (const auto& [session, paths] : status->ephemeralsBySession)
-        if (paths.contains(path)) return session;
+        if (paths.contains(owned)) return session;
     return missingTarget(Core::tr(
         "There is no ephemeral znode %1. Specify its full path, including any chroot and sequence number.",
         path));

@@ -18,7 +18,8 @@ std::string sessionWordProblem(const std::string& word);
 // and that no other word names; its ID is printed on standard output. Fails if there is none after a few
 // seconds.
 Result<std::vector<Sid>> resolveServers(const ensemble::Ensemble& lab, const std::vector<std::string>& words);
-// Returns the sessions that an ID, "all" or the path of an ephemeral znode names. Fails if there is none.
+// Returns the sessions that an ID, "all" or the path of an ephemeral znode names. The path of a lock or an
+// election names its first contender. Fails if there is none.
 Result<std::vector<SessionId>> resolveSessions(ensemble::Ensemble& lab, const std::string& word);
 // Lists the lab's sessions. Fails if no server is serving.
 Result<std::vector<ensemble::LabSession>> fetchSessions(ensemble::Ensemble& lab);

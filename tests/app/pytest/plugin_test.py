@@ -91,6 +91,20 @@ def test_a_failure_shows_the_last_requests_without_those_of_the_seed(pytester, p
     assert result.stdout.str().count("Last ZooKeeper requests") == 1
 
 
+def test_the_path_of_a_lock_expires_its_holder(zookeeper, client):
+    holder = KazooClient(zookeeper.connect_string)
+    holder.start(60)
+    try:
+        holder.create("/lock/z__lock__", ephemeral=True, sequence=True, makepath=True)
+        client.sync("/lock")
+        client.create("/lock/a__lock__", ephemeral=True, sequence=True)
+        zookeeper.expire("/lock")
+        client.sync("/lock")
+        assert client.get_children("/lock") == ["a__lock__0000000001"]
+    finally:
+        holder.stop()
+
+
 def test_kazoo_reconnects_after_a_reset(zookeeper, client):
     for _ in range(20):
         client.create("/n-", sequence=True)

@@ -12,6 +12,7 @@
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/lessons/models/built_in_lessons.h"
 #include "ui/lessons/models/lesson_exercise.h"
+#include "ui/slides/models/turn_text.h"
 #include "ui/slides/views/diagram_view.h"
 
 #include <QAction>
@@ -51,22 +52,6 @@ bool worksOnRealServers(const zk::lesson::Lesson& lesson) {
         return action && std::holds_alternative<ExerciseAction::OnClient>(action->what);
     };
     return !lesson.olderElection && std::ranges::none_of(lesson.exercise.value().allowed, pausesClient);
-}
-
-// An action has no translated name unless it concerns one server. The others are shown as they are written.
-QString exerciseActionText(const ExerciseAction& action) {
-    if (const auto* const command = std::get_if<ExerciseAction::ByClient>(&action.what);
-        command != nullptr && !command->client.empty())
-        return ExerciseBar::tr("Client %1: %2").arg(fromUtf8(command->client), fromUtf8(command->line));
-
-    if (const auto* const onClient = std::get_if<ExerciseAction::OnClient>(&action.what))
-        return (onClient->pauses ? ExerciseBar::tr("Pause client %1") : ExerciseBar::tr("Resume client %1"))
-            .arg(fromUtf8(onClient->client));
-
-    const auto* const onServers = std::get_if<ExerciseAction::OnServers>(&action.what);
-    if (onServers == nullptr || onServers->servers.size() != 1) return fromUtf8(action.line);
-    const auto title = zk::ensemble::findLabCommand(onServers->verb)->title;
-    return title != nullptr ? fromCore(title(onServers->servers.front())) : fromUtf8(action.line);
 }
 
 } // namespace
@@ -256,8 +241,7 @@ void ExerciseBar::listChoices(QMenu& menu, bool ofClients) {
     menu.setObjectName(QStringLiteral("lesson")); // Marks the menu's text as lesson content.
     for (const ExerciseAction& action : choices())
         if (isClientAction(action) == ofClients)
-            menu.addAction(withoutKeys(exerciseActionText(action)), this,
-                           [this, line = action.line] { act(line); });
+            menu.addAction(withoutKeys(actionText(action)), this, [this, line = action.line] { act(line); });
     if (menu.isEmpty()) menu.addAction(tr("No action is available"))->setEnabled(false);
 }
 

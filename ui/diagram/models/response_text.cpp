@@ -24,6 +24,8 @@ constexpr std::array kShellResponses{
     QT_TRANSLATE_NOOP("ResponseText", "KeeperErrorCode = SessionExpired for %1"),
 };
 
+} // namespace
+
 QString translatedShellLine(const QString& line) {
     for (const char* const response : kShellResponses) {
         const QString start = QString::fromLatin1(response).chopped(2);
@@ -32,8 +34,6 @@ QString translatedShellLine(const QString& line) {
     }
     return line;
 }
-
-} // namespace
 
 QString responseTextOf(const zk::lesson::SceneClient& client) {
     // Any other response may be the value of a znode.

@@ -8,6 +8,8 @@
 
 namespace viv {
 
+// Translates one line of the shell's output. An unknown line is returned unchanged.
+QString translatedShellLine(const QString& line);
 // Returns the client's response in the current language. Values, paths and unusual errors are unchanged.
 QString responseTextOf(const zk::lesson::SceneClient& client);
 

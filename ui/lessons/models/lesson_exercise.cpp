@@ -3,6 +3,7 @@
 #include "lesson/exercise.h"
 #include "ui/bridge/text.h"
 #include "ui/diagram/models/lesson_language.h"
+#include "ui/diagram/models/response_text.h"
 
 #include <QCoreApplication>
 
@@ -37,7 +38,8 @@ class ExerciseText {
         if (output.empty() || output.back().typed || output.back().client.empty()) return {};
         return tr("Client %1 received: %2")
             .arg(fromUtf8(output.back().client),
-                 fromUtf8(output.back().text).section(u'\n', 0, 0).left(kLongestResponse));
+                 translatedShellLine(fromUtf8(output.back().text).section(u'\n', 0, 0))
+                     .left(kLongestResponse));
     }
 };
 

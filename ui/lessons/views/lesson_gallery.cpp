@@ -216,6 +216,8 @@ QLayout* LessonGallery::makeButtons() {
 
     add(tr("&Free play"), tr("Experiment with simulated servers, without a lesson"),
         &LessonGallery::freePlayChosen);
+    add(tr("&Your own ensemble…"), tr("Start three real servers by hand, and have each stage checked"),
+        &LessonGallery::ownEnsembleChosen);
     add(tr("&Open a lesson file…"), tr("Play a lesson that you have written"), &LessonGallery::fileRequested);
     add(tr("&New lesson file…"), tr("Write your own lesson, starting from a template"),
         &LessonGallery::newFileRequested);

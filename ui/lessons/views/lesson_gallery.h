@@ -37,6 +37,7 @@ class LessonGallery : public QDialog {
   Q_SIGNALS:
     void lessonChosen(std::size_t index);
     void freePlayChosen();
+    void ownEnsembleChosen();
     void fileChosen(const QString& path);
     void fileRequested();
     void newFileRequested();

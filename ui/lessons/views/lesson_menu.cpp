@@ -40,6 +40,7 @@ LessonGallery& LessonMenu::showGallery() {
     connect(gallery, &LessonGallery::newFileRequested, this, &LessonMenu::askForNewFile);
     connect(gallery, &LessonGallery::lessonChosen, this, &LessonMenu::open);
     connect(gallery, &LessonGallery::freePlayChosen, this, &LessonMenu::freePlayChosen);
+    connect(gallery, &LessonGallery::ownEnsembleChosen, this, &LessonMenu::ownEnsembleChosen);
     connect(gallery, &LessonGallery::fileRequested, this, &LessonMenu::askForFile);
     connect(gallery, &LessonGallery::exportRequested, this, &LessonMenu::courseExportRequested);
     gallery->open();

@@ -16,10 +16,14 @@ class TurnText {
 
   public:
     static QString of(const zk::lesson::Step& step) {
-        using Action = zk::lesson::Action;
-        if (step.actions.empty()) return tr("Wait one minute");
+        return step.actions.empty() ? tr("Wait one minute") : of(step.actions.front());
+    }
 
-        const Action& action = step.actions.front();
+    static QString of(const zk::lesson::Action& action) {
+        using Action = zk::lesson::Action;
+        if (const auto* const onClient = std::get_if<Action::OnClient>(&action.what))
+            return (onClient->pauses ? tr("Pause client %1") : tr("Resume client %1"))
+                .arg(fromUtf8(onClient->client));
         if (const auto* const command = std::get_if<Action::ByClient>(&action.what);
             command != nullptr && !command->client.empty())
             return tr("Client %1: %2").arg(fromUtf8(command->client), fromUtf8(command->line));
@@ -47,6 +51,10 @@ class TurnText {
 };
 
 } // namespace
+
+QString actionText(const zk::lesson::Action& action) {
+    return TurnText::of(action);
+}
 
 QString turnText(const zk::lesson::Step& step) {
     return TurnText::of(step);

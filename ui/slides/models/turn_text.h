@@ -1,4 +1,4 @@
-// Describes the actions of an exercise's solution. Use it on the GUI thread only.
+// Describes the actions of an exercise. Use it on the GUI thread only.
 #pragma once
 
 #include "lesson/lesson.h"
@@ -7,8 +7,10 @@
 
 namespace viv {
 
-// Returns an instruction in the current language, such as "Crash server 3". The step must be a turn with an
-// action or a wait. An unusual action is returned as it is written in the lesson's file.
+// Returns an instruction in the current language, such as "Crash server 3". An unusual action is returned as
+// it is written in the lesson's file.
+QString actionText(const zk::lesson::Action& action);
+// Does the same for a step, which must be a turn with an action or a wait.
 QString turnText(const zk::lesson::Step& step);
 
 } // namespace viv
