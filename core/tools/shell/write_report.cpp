@@ -9,6 +9,7 @@
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
+#include "subtrees/root_index.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 #include "values/replacement.h"
@@ -104,10 +105,9 @@ class WriteReport {
     // Returns true if a new znode lacks the quota that its source has, whose limits are never read. An
     // existing znode keeps its own limits.
     bool lacksQuota() const {
+        const subtrees::RootIndex roots(source_.roots);
         for (const std::string& path : source_.quotas)
-            for (std::size_t index = 0; index < source_.roots.size(); ++index) {
-                if (!tree::isAtOrBelow(path, source_.roots[index])) continue;
-
+            for (const std::size_t index : roots.containing(path)) {
                 const std::string target =
                     subtrees::movedFrom(source_.roots[index], {path}, write_.targets[index]).front();
                 const plan::Row* const row = findRow(plan_, target);

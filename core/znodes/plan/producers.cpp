@@ -2,6 +2,7 @@
 
 #include "acts/znode_kind.h"
 #include "plan/planner.h"
+#include "subtrees/root_index.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 
@@ -96,16 +97,15 @@ WriteRequest requestToWrite(subtrees::SubtreeContents source, const std::vector<
         request.extrasProblem = Core::tr("The source is empty, so no znodes are deleted. To empty the "
                                          "destination, delete its children instead.");
 
-    for (const std::string& path : subtrees::omittedPaths(source))
-        for (std::size_t index = 0; index < source.roots.size(); ++index) {
-            const std::string& root = source.roots[index];
-            if (tree::isAtOrBelow(path, root))
-                request.omittedTargets.insert(subtrees::movedFrom(root, {path}, targets[index]).front());
-        }
+    const subtrees::PathSet omitted = subtrees::omittedPaths(source);
+    const subtrees::RootIndex roots(source.roots);
+    for (const std::string& path : omitted)
+        for (const std::size_t index : roots.containing(path))
+            request.omittedTargets.insert(
+                subtrees::movedFrom(source.roots[index], {path}, targets[index]).front());
     request.spared = request.omittedTargets;
 
     // If a root or its ancestor is an omission, the absence of a znode from the source proves nothing.
-    const subtrees::PathSet omitted = subtrees::omittedPaths(source);
     const auto isInDoubt = [&](const std::string& root) { return subtrees::containsAncestor(omitted, root); };
     if (std::ranges::any_of(source.roots, isInDoubt)) {
         request.extrasProblem =

@@ -1,3 +1,3 @@
 zk_module(subtrees
-  SOURCES delete_subtree.cpp protection.cpp quota.cpp sequence_counter.cpp subtree_contents.cpp subtree_reading.cpp walk.cpp
+  SOURCES delete_subtree.cpp protection.cpp quota.cpp root_index.cpp sequence_counter.cpp subtree_contents.cpp subtree_reading.cpp walk.cpp
   DEPENDS scheduling)

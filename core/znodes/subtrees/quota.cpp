@@ -2,6 +2,7 @@
 
 #include "acts/failure.h"
 #include "client/create.h"
+#include "subtrees/subtree_contents.h"
 #include "subtrees/walk.h"
 #include "tree/path.h"
 #include "tree/quota.h"
@@ -130,13 +131,14 @@ void findQuotas(Client& client, const std::vector<std::string>& roots,
 
     Walk traversal;
     traversal.retries = scheduling::kLossRetries;
-    traversal.listed = [roots](const std::string& path, Result<client::Children>& children) {
+    traversal.listed = [sorted = PathSet(roots.begin(), roots.end())](const std::string& path,
+                                                                      Result<client::Children>& children) {
         if (!children) return;
         std::erase_if(children->names, [&](const std::string& name) {
             const std::string child = tree::join(path, name), subject = child.substr(tree::kQuotaRoot.size());
-            return !tree::quotaSubject(child) && std::ranges::none_of(roots, [&](const std::string& root) {
-                return tree::isAtOrBelow(root, subject) || tree::isAtOrBelow(subject, root);
-            });
+            const auto below = sorted.lower_bound(subject + '/');
+            const bool hasRootBelow = below != sorted.end() && tree::isAtOrBelow(*below, subject);
+            return !tree::quotaSubject(child) && !hasRootBelow && !containsAncestor(sorted, subject);
         });
     };
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 #include <unordered_map>
+#include <unordered_set>
 
 namespace zk::subtrees {
 
@@ -65,11 +66,21 @@ bool containsAncestor(const PathSet& paths, std::string_view path) {
 }
 
 std::vector<std::string> withoutDescendants(std::vector<std::string> paths) {
-    const PathSet all(paths.begin(), paths.end());
-    paths.clear();
-    for (const std::string& path : all)
-        if (path == "/" || !containsAncestor(all, tree::parentOf(path))) paths.push_back(path);
-    return paths;
+    std::ranges::sort(paths);
+
+    // An ancestor sorts before its descendants, so it has been kept by the time that they are examined.
+    std::vector<std::string> topmost;
+    std::unordered_set<std::string_view> kept(paths.size());
+    for (const std::string& path : paths) {
+        std::string_view ancestor = path;
+        while (ancestor.size() > 1 && !kept.contains(ancestor))
+            ancestor = tree::parentOf(ancestor);
+        if (kept.contains(ancestor)) continue;
+
+        kept.insert(path);
+        topmost.push_back(path);
+    }
+    return topmost;
 }
 
 acts::Images placedAt(SubtreeContents branch, const std::vector<std::string>& targets) {
@@ -88,15 +99,17 @@ std::vector<std::string> targetsBelow(const std::string& parent, const std::vect
                                       bool sameTree,
                                       const std::function<bool(const std::string& path)>& exists) {
     std::vector<std::string> targets;
+    std::unordered_set<std::string> given;
+    std::unordered_map<std::string, int> copies; // The last number that was tried for each name.
     for (const std::string& root : roots) {
         const std::string wanted = tree::join(parent, tree::nameOf(root));
         std::string target = wanted;
-        const auto given = [&] { return std::find(targets.begin(), targets.end(), target) != targets.end(); };
-        const bool itself = sameTree && target == root;
-        for (int copy = 1; itself || given(); ++copy) {
+        for (bool isTaken = (sameTree && target == root) || given.contains(target); isTaken;) {
+            const int copy = ++copies[wanted];
             target = wanted + "-copy" + (copy == 1 ? "" : std::to_string(copy));
-            if (!exists(target) && !given()) break;
+            isTaken = exists(target) || given.contains(target);
         }
+        given.insert(target);
         targets.push_back(target);
     }
     return targets;

@@ -3,6 +3,7 @@
 #include "acts/znode_kind.h"
 #include "scheduling/job_queue.h"
 #include "subtrees/quota.h"
+#include "subtrees/root_index.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/path.h"
 #include "writes/overwrite.h"
@@ -78,10 +79,10 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
     };
 
     void noteQuotas(const Quotas& quotas) {
+        const RootIndex roots(contents_.roots);
         for (const auto& [path, quota] : quotas)
-            for (const std::string& root : contents_.roots)
-                if (options_.recursive ? tree::isAtOrBelow(path, root) : path == root)
-                    contents_.quotas.push_back(path);
+            for (const std::size_t index : roots.containing(path))
+                if (options_.recursive || path == contents_.roots[index]) contents_.quotas.push_back(path);
         endPart();
     }
 

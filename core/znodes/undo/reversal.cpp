@@ -85,9 +85,10 @@ void planReversal(client::Client& client, const Change& change, plan::PlanningOp
 void findOnlyCopies(client::Client& source, const Change& removal, const Change& copy,
                     scheduling::Stopped stopped, client::Callback<subtrees::PathSet> done) {
     const auto copies = std::make_shared<std::map<std::string, std::string>>(); // The key is the source.
+    const MoveSources sources(removal, copy);
     if (copy.steps)
         for (const plan::Step& step : *copy.steps)
-            if (std::string path = sourcePathOf(removal, copy, step.path); !path.empty())
+            if (std::string path = sources.sourceOf(step.path); !path.empty())
                 copies->emplace(std::move(path), step.path);
     if (removal.steps)
         for (const plan::Step& restored : *removal.steps)
@@ -122,9 +123,10 @@ std::optional<Change> withCountersOfCopy(const Change& removal, const Change& co
     if (!removal.steps) return {};
 
     std::map<std::string, std::int32_t> counters; // The key is the source.
+    const MoveSources sources(removal, copy);
     for (const plan::Row& row : reversal.rows)
         if (row.action == plan::Action::Delete && row.seen.counter > 0)
-            counters.emplace(sourcePathOf(removal, copy, row.path), row.seen.counter);
+            counters.emplace(sources.sourceOf(row.path), row.seen.counter);
 
     const auto isLower = [&counters](const plan::Step& step) {
         const auto used = counters.find(step.path);
@@ -147,18 +149,26 @@ std::optional<Change> withCountersOfCopy(const Change& removal, const Change& co
 }
 
 // The history does not pair the roots of a move, but a move of several roots keeps their names.
-std::string sourcePathOf(const Change& removal, const Change& copy, const std::string& path) {
-    const bool hasOneRoot = removal.roots.size() == 1;
-    for (const std::string& target : hasOneRoot ? std::vector{removal.movedTo} : copy.roots) {
-        const auto isItsSource = [&](const std::string& source) {
-            return hasOneRoot || tree::nameOf(source) == tree::nameOf(target);
-        };
-        if (!tree::isAtOrBelow(path, target) || std::ranges::count_if(removal.roots, isItsSource) != 1)
-            continue;
-
-        const std::string& root = *std::ranges::find_if(removal.roots, isItsSource);
-        return path == target ? root : tree::join(root, path.substr(target == "/" ? 1 : target.size() + 1));
+MoveSources::MoveSources(const Change& removal, const Change& copy)
+    : targets_(removal.roots.size() == 1 ? std::vector{removal.movedTo} : copy.roots), index_(targets_) {
+    if (removal.roots.size() == 1) {
+        sources_ = removal.roots;
+        return;
     }
+
+    std::map<std::string_view, std::string_view>
+        sourceOfName; // A name that several roots have has no source.
+    for (const std::string& root : removal.roots)
+        if (const auto [entry, isNew] = sourceOfName.try_emplace(tree::nameOf(root), root); !isNew)
+            entry->second = {};
+    for (const std::string& target : targets_)
+        sources_.emplace_back(sourceOfName[tree::nameOf(target)]);
+}
+
+std::string MoveSources::sourceOf(const std::string& path) const {
+    for (const std::size_t index : index_.containing(path))
+        if (!sources_[index].empty())
+            return subtrees::movedFrom(targets_[index], {path}, sources_[index]).front();
     return {};
 }
 

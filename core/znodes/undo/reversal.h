@@ -6,6 +6,7 @@
 #pragma once
 
 #include "plan/producers.h"
+#include "subtrees/root_index.h"
 #include "subtrees/subtree_contents.h"
 #include "undo/change.h"
 
@@ -35,8 +36,18 @@ Change changeOfUndo(const Change& undone, plan::Steps undo);
 // that undoes `copy`.
 std::optional<Change> withCountersOfCopy(const Change& removal, const Change& copy,
                                          const plan::Plan& reversal);
-// Returns the path from which a move has copied the znode at `path`, or an empty string if it has not.
-std::string sourcePathOf(const Change& removal, const Change& copy, const std::string& path);
+// Maps the paths at the destination of a move to those at its source.
+class MoveSources {
+  public:
+    MoveSources(const Change& removal, const Change& copy);
+    // Returns the path from which the move has copied the znode at `path`, or an empty string if it has not.
+    std::string sourceOf(const std::string& path) const;
+
+  private:
+    std::vector<std::string> targets_;
+    subtrees::RootIndex index_;
+    std::vector<std::string> sources_; // The source of each target. It is empty if it is unknown.
+};
 // Returns true if the change has removed the source of a move.
 inline bool isRemoval(const Change& change) {
     return !change.movedTo.empty();

@@ -36,11 +36,10 @@ void MoveReview::describeCopy() {
     };
 }
 
-QString MoveReview::destinationProblem(const std::string& root) const {
-    const auto containsRoot = [&root](const std::string& source) {
-        return zk::tree::isAtOrBelow(root, source);
-    };
-    if (origin() == session() && std::ranges::any_of(sourceRoots(), containsRoot))
+QString MoveReview::destinationProblem(const std::vector<std::string>& roots) const {
+    const PathSet sources(sourceRoots().begin(), sourceRoots().end());
+    const auto isInSource = [&sources](const std::string& root) { return containsAncestor(sources, root); };
+    if (origin() == session() && std::ranges::any_of(roots, isInSource))
         return Review::tr("A znode cannot be moved into its own subtree.");
     return {};
 }

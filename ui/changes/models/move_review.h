@@ -29,7 +29,7 @@ class MoveReview : public CopyReview {
 
   protected:
     Needs needs() const override { return {{session(), Need::Write}, {origin(), Need::Write}}; }
-    QString destinationProblem(const std::string& root) const override;
+    QString destinationProblem(const std::vector<std::string>& roots) const override;
     void prepare(plan::WriteRequest& write) override;
     void confirm() override;
     void conclude(const RunResult& result) override;

@@ -143,9 +143,8 @@ void CopyReview::produce() {
         return setStage(Stage::Idle, fromCore(fault));
 
     std::vector<std::string> roots = movedFrom(commonParent(proposedRoots_), proposedRoots_, *destination_);
-    for (const std::string& root : roots)
-        if (const QString problem = destinationProblem(root); !problem.isEmpty())
-            return setStage(Stage::Idle, problem);
+    if (const QString problem = destinationProblem(roots); !problem.isEmpty())
+        return setStage(Stage::Idle, problem);
 
     editRequest().roots = std::move(roots);
     SourceReview::produce();

@@ -58,8 +58,8 @@ class CopyReview : public SourceReview {
 
   protected:
     Needs needs() const override { return {{origin(), Need::Read}, {session(), Need::Write}}; }
-    // Returns why a root of the source cannot be written at this valid path, or an empty string.
-    virtual QString destinationProblem(const std::string& /*root*/) const { return {}; }
+    // Returns why the roots of the source cannot be written at these valid paths, or an empty string.
+    virtual QString destinationProblem(const std::vector<std::string>& /*roots*/) const { return {}; }
 
     void produce() override;
     void readSource(const OnSubtreesRead& done) override;

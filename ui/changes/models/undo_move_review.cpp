@@ -201,8 +201,9 @@ void UndoMoveReview::revertCopy() {
 void UndoMoveReview::followRoots() {
     if (copy_.find() == nullptr || removal_.find() == nullptr) return;
 
+    const zk::undo::MoveSources sources(*removal_.find(), *copy_.find());
     for (const std::string& root : copy_.find()->roots) {
-        std::string source = zk::undo::sourcePathOf(*removal_.find(), *copy_.find(), root);
+        std::string source = sources.sourceOf(root);
         if (source.empty()) continue;
 
         revertedRoots_.push_back(root);

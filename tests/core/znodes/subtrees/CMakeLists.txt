@@ -1,3 +1,3 @@
 zk_test(subtrees
-  SOURCES delete_subtree_test.cpp quota_test.cpp walk_test.cpp
+  SOURCES delete_subtree_test.cpp quota_test.cpp root_index_test.cpp walk_test.cpp
   DEPENDS subtrees sim)
