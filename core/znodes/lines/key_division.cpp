@@ -39,7 +39,8 @@ class KeyDivision {
         std::vector<Change> divided;
         for (const Change& found :
              changesByKey({pieces.left.texts, pieces.right.texts}, {pieces.left.keys, pieces.right.keys})) {
-            Change rest{left[found.aFrom], left[found.aTo], right[found.bFrom], right[found.bTo]};
+            Change rest{left[found.aFrom], left[found.aTo], right[found.bFrom], right[found.bTo],
+                        found.isCoarse};
             if (rest.bFrom == rest.bTo)
                 for (const std::size_t start : keyStartsIn(WhichSide::Left, rest.aFrom, rest.aTo))
                     divided.push_back({std::exchange(rest.aFrom, start), start, rest.bFrom, rest.bTo});

@@ -1,7 +1,10 @@
 #include "lines/line_diff.h"
 
+#include "lines/common_subsequence.h"
+
 #include <algorithm>
 #include <cctype>
+#include <unordered_map>
 
 namespace zk::lines {
 namespace {
@@ -9,7 +12,8 @@ namespace {
 using Lines = std::vector<std::string_view>;
 
 // Myers's greedy walk, keeping each round for the way back. Gives which lines of both are shared.
-bool sharedLines(const Lines& a, const Lines& b, std::vector<bool>& aShared, std::vector<bool>& bShared) {
+template <class Sequence>
+bool sharedLines(const Sequence& a, const Sequence& b, std::vector<bool>& aShared, std::vector<bool>& bShared) {
     const auto n = std::ptrdiff_t(a.size()), m = std::ptrdiff_t(b.size());
     const std::ptrdiff_t most = std::min<std::ptrdiff_t>(n + m, std::ptrdiff_t(kDiffedLines));
     std::vector<std::ptrdiff_t> furthest(std::size_t(2 * most + 3), 0);
@@ -55,6 +59,56 @@ bool sharedLines(const Lines& a, const Lines& b, std::vector<bool>& aShared, std
     return false;
 }
 
+// The lines of one text that the other text has too.
+struct CommonLines {
+    std::vector<std::size_t> symbols; // Equal lines have the same symbol, which is less than a.size().
+    std::vector<std::size_t> indexes; // The position of each line in its text.
+};
+
+PerSide<CommonLines> commonLinesOf(const Lines& a, const Lines& b) {
+    std::unordered_map<std::string_view, std::size_t> symbolOfLine(a.size());
+    std::vector<std::size_t> symbolsOfA;
+    for (const std::string_view line : a)
+        symbolsOfA.push_back(symbolOfLine.try_emplace(line, symbolOfLine.size()).first->second);
+
+    PerSide<CommonLines> common;
+    std::vector<bool> isInB(symbolOfLine.size());
+    for (std::size_t index = 0; index < b.size(); ++index) {
+        const auto found = symbolOfLine.find(b[index]);
+        if (found == symbolOfLine.end()) continue;
+
+        isInB[found->second] = true;
+        common.right.symbols.push_back(found->second);
+        common.right.indexes.push_back(index);
+    }
+
+    for (std::size_t index = 0; index < a.size(); ++index) {
+        if (!isInB[symbolsOfA[index]]) continue;
+        common.left.symbols.push_back(symbolsOfA[index]);
+        common.left.indexes.push_back(index);
+    }
+    return common;
+}
+
+// Like sharedLines(), but also for texts with many changes. Most changed lines occur in only one text, and
+// need no search. If many others remain, lines have been moved or repeated.
+bool sharedLinesOfLongTexts(const Lines& a, const Lines& b, std::uint64_t maxPairs, std::vector<bool>& aShared,
+                            std::vector<bool>& bShared) {
+    const auto [left, right] = commonLinesOf(a, b);
+    std::vector<bool> leftShared(left.symbols.size()), rightShared(right.symbols.size());
+    if (!sharedLines(left.symbols, right.symbols, leftShared, rightShared)) {
+        if (std::uint64_t{left.symbols.size()} * right.symbols.size() > maxPairs) return false;
+        for (const auto& [inLeft, inRight] : longestCommonSubsequence(left.symbols, right.symbols, a.size()))
+            leftShared[inLeft] = rightShared[inRight] = true;
+    }
+
+    for (std::size_t index = 0; index < leftShared.size(); ++index)
+        aShared[left.indexes[index]] = leftShared[index];
+    for (std::size_t index = 0; index < rightShared.size(); ++index)
+        bShared[right.indexes[index]] = rightShared[index];
+    return true;
+}
+
 } // namespace
 
 std::vector<std::string_view> linesOf(std::string_view text) {
@@ -91,7 +145,7 @@ std::vector<std::string_view> maskedPartsOf(std::string_view revealed, std::stri
     return parts;
 }
 
-std::vector<Change> changesBetween(const Lines& a, const Lines& b) {
+std::vector<Change> changesBetween(const Lines& a, const Lines& b, std::uint64_t maxPairs) {
     std::size_t head = 0, tail = 0;
     while (head < a.size() && head < b.size() && a[head] == b[head])
         ++head;
@@ -102,10 +156,11 @@ std::vector<Change> changesBetween(const Lines& a, const Lines& b) {
     const Lines bMiddle(b.begin() + std::ptrdiff_t(head), b.end() - std::ptrdiff_t(tail));
     if (aMiddle.empty() && bMiddle.empty()) return {};
     std::vector<bool> aShared(aMiddle.size(), false), bShared(bMiddle.size(), false);
-    if (!sharedLines(aMiddle, bMiddle, aShared, bShared)) {
-        aShared.assign(aMiddle.size(), false);
-        bShared.assign(bMiddle.size(), false);
-    }
+    const bool isComplete = aMiddle.size() + bMiddle.size() <= kDiffedLines
+                                ? sharedLines(aMiddle, bMiddle, aShared, bShared)
+                                : sharedLinesOfLongTexts(aMiddle, bMiddle, maxPairs, aShared, bShared);
+    if (!isComplete) return {{head, a.size() - tail, head, b.size() - tail, true}};
+
     std::vector<Change> changes;
     for (std::size_t i = 0, j = 0; i < aMiddle.size() || j < bMiddle.size();) {
         Change change{head + i, head + i, head + j, head + j};
@@ -120,6 +175,15 @@ std::vector<Change> changesBetween(const Lines& a, const Lines& b) {
             ++i, ++j;
     }
     return changes;
+}
+
+std::optional<std::size_t> countChangedLines(const std::vector<Change>& changes) {
+    std::size_t lines = 0;
+    for (const Change& change : changes) {
+        if (change.isCoarse) return {};
+        lines += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
+    }
+    return lines;
 }
 
 // Splits UTF-8 text into runs of ASCII letters and digits, and single other characters. An empty last word
@@ -140,7 +204,8 @@ static std::vector<std::string_view> splitIntoWords(std::string_view text) {
 std::vector<std::string_view> changedWords(std::string_view line, std::string_view other) {
     const std::vector<std::string_view> words = splitIntoWords(line);
     std::vector<std::string_view> parts;
-    for (const Change& change : changesBetween(words, splitIntoWords(other)))
+    // Views call this while they draw, so it gives up early. A coarse part still includes every changed word.
+    for (const Change& change : changesBetween(words, splitIntoWords(other), kDiffedLines * kDiffedLines))
         if (change.aFrom < change.aTo)
             parts.emplace_back(words[change.aFrom].data(), words[change.aTo].data());
     return parts;

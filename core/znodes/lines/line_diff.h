@@ -1,12 +1,14 @@
 // Line diff: which lines two texts share and which each has for itself, after Myers.
 //
-// Bounded: texts that differ in more than kDiffedLines lines are told as one change between what they share
-// at the beginning and at the end, which is right, only coarse.
+// The result is a shortest list of changes, unless that would exceed the limits below. The comparison then
+// gives up, and returns one coarse change between the common beginning and the common end.
 #pragma once
 
 #include "queries/per_side.h"
 #include "summary/secrets.h"
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,7 +19,10 @@ using queries::kBothSides;
 using queries::PerSide;
 using queries::WhichSide;
 
+// Lines that only one text has count towards neither limit. The comparison gives up if more than kDiffedLines
+// of the others have changed, and the product of their numbers in both texts exceeds kMaxComparedPairs.
 inline constexpr std::size_t kDiffedLines = 2000;
+inline constexpr std::uint64_t kMaxComparedPairs = std::uint64_t{1} << 34;
 
 // A text's lines, each with its line end; the last one may have none.
 std::vector<std::string_view> linesOf(std::string_view text);
@@ -30,11 +35,16 @@ std::vector<std::string_view> maskedPartsOf(std::string_view revealed, std::stri
 // Lines [aFrom, aTo) of one text stand for [bFrom, bTo) of the other.
 struct Change {
     std::size_t aFrom = 0, aTo = 0, bFrom = 0, bTo = 0;
+    bool isCoarse = false; // True if the comparison gave up, so the ranges may contain equal lines.
     bool operator==(const Change&) const = default;
 };
 // In order; what lies between them is the same in both.
 std::vector<Change> changesBetween(const std::vector<std::string_view>& a,
-                                   const std::vector<std::string_view>& b);
+                                   const std::vector<std::string_view>& b,
+                                   std::uint64_t maxPairs = kMaxComparedPairs);
+// Returns the number of lines that differ, in which a replaced line counts once. Returns nothing if a change
+// is coarse.
+std::optional<std::size_t> countChangedLines(const std::vector<Change>& changes);
 
 // Returns the parts of `line` that differ from `other`, in whole words. They point into `line`.
 std::vector<std::string_view> changedWords(std::string_view line, std::string_view other);

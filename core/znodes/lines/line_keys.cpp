@@ -73,11 +73,11 @@ void appendRemovalsAndAdditions(std::vector<Change>& changes, const Change& bloc
         const std::size_t firstRemoved = left, firstAdded = right;
         while (removalIsNext())
             ++left;
-        if (left > firstRemoved) changes.push_back({firstRemoved, left, right, right});
+        if (left > firstRemoved) changes.push_back({firstRemoved, left, right, right, block.isCoarse});
 
         while (right < block.bTo && !removalIsNext())
             ++right;
-        if (right > firstAdded) changes.push_back({left, left, firstAdded, right});
+        if (right > firstAdded) changes.push_back({left, left, firstAdded, right, block.isCoarse});
     }
 }
 

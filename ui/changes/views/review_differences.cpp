@@ -83,7 +83,7 @@ void ReviewDifferences::showRow(std::optional<std::size_t> index) {
 void ReviewDifferences::compareValues(std::size_t index, const Image& current) {
     const zk::Buffer& source = model_.plan().rows[index].wholeValue();
     BackgroundTask::run(
-        decodingCostOf(current.bytes.value_or("")) + decodingCostOf(source.value_or("")), comparison_.get(),
+        comparisonCostOf(current.bytes, source), comparison_.get(),
         [current, source, decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
             return compareByLine({decode(current.bytes, current.path), decode(source, current.path)});
         },

@@ -67,7 +67,7 @@ void openUndoConfirmation(Session& session, int id, const TextChange& texts, QWi
 void decodeChange(Session& session, const std::string& path, const zk::Buffer& before,
                   const zk::Buffer& after, QObject* receiver, ShowTexts show) {
     BackgroundTask::run(
-        decodingCostOf(before.value_or("")) + decodingCostOf(after.value_or("")), receiver,
+        comparisonCostOf(before, after), receiver,
         [path, before, after, decode = decoderFor(ZnodeEdits::of(session).choices())] {
             return textsForComparison({decode(before, path), decode(after, path)});
         },

@@ -133,10 +133,10 @@ std::vector<std::string_view> fieldsOfLine(std::string_view line) {
 
 // A cell has room only for the first difference of two lines, so it must state that there are others.
 QString withDifferenceCount(const QString& summary, std::string_view before, std::string_view after) {
-    std::size_t fields = 0;
-    for (const Change& change : changesBetween(fieldsOfLine(before), fieldsOfLine(after)))
-        fields += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
-    return fields > 1 ? CompareText::tr("%Ln parts differ: %1", nullptr, int(fields)).arg(summary) : summary;
+    const auto fields = countChangedLines(changesBetween(fieldsOfLine(before), fieldsOfLine(after)));
+    if (!fields) return CompareText::tr("too many differences to count");
+    return *fields > 1 ? CompareText::tr("%Ln parts differ: %1", nullptr, int(*fields)).arg(summary)
+                       : summary;
 }
 
 // Returns "name: old → new" if two lines set the same setting, and otherwise an empty string.
@@ -217,9 +217,10 @@ QString textChangeSummary(const PerSide<ValueDocument>& values, const PerSide<Di
 
     const auto before = linesOf(texts.left.revealed), after = linesOf(texts.right.revealed);
     const std::vector<Change> changes = changesBetween(before, after);
-    std::size_t lines = 0;
-    for (const Change& change : changes)
-        lines += std::max(change.aTo - change.aFrom, change.bTo - change.bFrom);
+    const std::optional<std::size_t> counted = countChangedLines(changes);
+    if (!counted) return CompareText::tr("too many differences to count");
+
+    const std::size_t lines = *counted;
     if (maskedPartsOf(texts.left.revealed, texts.left.masked) !=
         maskedPartsOf(texts.right.revealed, texts.right.masked))
         return CompareText::tr("%Ln lines differ, including masked text", nullptr, int(lines));
@@ -264,6 +265,11 @@ TextChange textsForComparison(const PerSide<ValueDocument>& documents) {
         for (const WhichSide side : kBothSides)
             texts[side] = {withLineFeeds(texts[side].revealed), withLineFeeds(texts[side].masked)};
     return {std::move(texts.left), std::move(texts.right), std::move(storageChanges)};
+}
+
+std::size_t comparisonCostOf(const zk::Buffer& before, const zk::Buffer& after) {
+    constexpr std::size_t kPasses = 8; // Each text is parsed, masked and split into lines several times.
+    return kPasses * ((before ? decodingCostOf(*before) : 0) + (after ? decodingCostOf(*after) : 0));
 }
 
 bool needsWholeMask(const std::vector<ValueDocument>& versions, bool showsText) {

@@ -27,6 +27,9 @@ QStringList storageChangesOf(const PerSide<ValueDocument>& documents);
 // returns hex dumps of both.
 TextChange textsForComparison(const PerSide<ValueDocument>& documents);
 
+// Returns the size to pass to BackgroundTask::run() for decoding, masking and comparing two values.
+std::size_t comparisonCostOf(const zk::Buffer& before, const zk::Buffer& after);
+
 // Returns true if a view of these versions of a value must mask all of its text. That is the case if a whole
 // version is a secret, or if one has a secret and the view shows hex dumps instead of texts.
 bool needsWholeMask(const std::vector<ValueDocument>& versions, bool showsText);

@@ -98,17 +98,6 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
     return found;
 }
 
-Differences listedWithMasks(const std::vector<Change>& changes, const DisplayText& before,
-                            const DisplayText& after) {
-    Differences found = listedChanges(changes, linesOf(before.revealed), linesOf(after.revealed));
-    Differences masked = listedChanges(changes, maskedLinesOf(before), maskedLinesOf(after));
-    found.text.masked = std::move(masked.text.revealed);
-    found.counterpart.masked = std::move(masked.counterpart.revealed);
-    for (std::size_t index = 0; index < found.omitted.size(); ++index)
-        found.omitted[index].text.masked = std::move(masked.omitted[index].text.revealed);
-    return found;
-}
-
 void prependWarning(Differences& found, const QString& sentence) {
     const std::string warning = "! " + sentence.toStdString() + '\n';
     for (DisplayText* text : {&found.text, &found.counterpart})
@@ -124,6 +113,22 @@ void prependWarning(Differences& found, const QString& sentence) {
         ++end;
     }
     found.marks.emplace_back(0, CodeEditor::Mark::Conflict);
+}
+
+Differences listedWithMasks(const std::vector<Change>& changes, const DisplayText& before,
+                            const DisplayText& after) {
+    Differences found = listedChanges(changes, linesOf(before.revealed), linesOf(after.revealed));
+    Differences masked = listedChanges(changes, maskedLinesOf(before), maskedLinesOf(after));
+    found.text.masked = std::move(masked.text.revealed);
+    found.counterpart.masked = std::move(masked.counterpart.revealed);
+    for (std::size_t index = 0; index < found.omitted.size(); ++index)
+        found.omitted[index].text.masked = std::move(masked.omitted[index].text.revealed);
+
+    found.isCoarse = !countChangedLines(changes);
+    if (found.isCoarse)
+        prependWarning(found, DiffDialog::tr("The texts differ too much to compare them line by line, so "
+                                             "identical lines may be listed as changed."));
+    return found;
 }
 
 // Next to a visible change, two equal masks would suggest that the secret stays the same.
@@ -196,6 +201,7 @@ void showDifferences(CodeEditor& editor, const Differences& found) {
 
 QString differenceCountText(const Differences& found) {
     if (found.places == 0) return DiffDialog::tr("There are no differences.");
+    if (found.isCoarse) return DiffDialog::tr("There are too many differences to count.");
     return DiffDialog::tr("%Ln differences found.", nullptr, int(found.places));
 }
 

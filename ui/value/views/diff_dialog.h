@@ -29,6 +29,7 @@ struct Differences {
     // For each change that is listed, its first line and the line after its last one, counted from 0.
     std::vector<std::pair<int, int>> changeLines = {};
     std::vector<CodeEditor::OmittedLines> omitted = {}; // The identical lines that `text` omits.
+    bool isCoarse = false; // True if the comparison gave up, so `places` is not the true number.
 };
 // Compares two texts. It can take long, and may be called on any thread.
 Differences differencesOf(const DisplayText& before, const DisplayText& after);

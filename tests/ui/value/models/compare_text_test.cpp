@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include <QLocale>
+
 namespace viv {
 namespace {
 
@@ -20,6 +22,27 @@ TEST(ComparedTexts, AreAlignedFoldedAndBounded) {
     const AlignedText cut = alignLines("", std::string(kMaxAlignedRows + 10, '\n')).right;
     EXPECT_EQ(cut.changedRows.size(), std::size_t(kMaxAlignedRows));
     EXPECT_TRUE(cut.text.ends_with("The rest is not shown."));
+}
+
+TEST(ComparedTexts, HaveTheTrueNumberOfChangedLinesOrNone) {
+    const auto summaryOf = [](const std::string& before, const std::string& after) {
+        return changeSummary({documentOf(before, "/a", {}), documentOf(after, "/a", {})}).toStdString();
+    };
+    std::string before, after;
+    for (int number = 0; number < 1100; ++number) {
+        before += "r" + std::to_string(number) + ".host=old\nport=80\n";
+        after += "r" + std::to_string(number) + ".host=new\nport=80\n";
+    }
+    EXPECT_EQ(summaryOf(before, after), QLocale().toString(1100).toStdString() + " lines differ");
+
+    constexpr int kLines = 140'000;
+    before.clear();
+    after.clear();
+    for (int number = 0; number < kLines; ++number) {
+        before += std::to_string(number) + '\n';
+        after += std::to_string(kLines - number) + '\n';
+    }
+    EXPECT_EQ(summaryOf(before, after), "too many differences to count");
 }
 
 TEST(ComparedTexts, AreDecodedUnlessThatHidesTheDifference) {
