@@ -11,6 +11,9 @@
 namespace viv {
 namespace {
 
+// A view requests many rows at once, so they share the time that one task may take on the GUI thread.
+constexpr std::size_t kInlineSummaryCost = BackgroundTask::kInlineBytes / 16;
+
 QString missingVersionsText(std::int32_t first, std::int32_t last) {
     if (first == last) return KnownVersionsModel::tr("The console has no record of version %1.").arg(first);
     return KnownVersionsModel::tr("The console has no record of versions %1 to %2.").arg(first).arg(last);
@@ -33,37 +36,32 @@ void KnownVersionsModel::setVersions(const std::string& path, const std::vector<
             rows_.push_back(
                 {{}, tr("The znode was deleted and created again. The versions below are older.")});
     }
-    endResetModel();
 
+    path_ = path;
+    decode_ = decode;
     auto earlier = std::exchange(summaries_, {});
-    for (int row = 0; row < countRows(); ++row) {
-        const std::optional<Transition> transition = transitionAt(row);
-        if (!transition) continue;
-
-        if (earlier.contains(*transition))
+    for (int row = 0; row < countRows(); ++row)
+        if (const std::optional<Transition> transition = transitionAt(row))
             summaries_.insert(earlier.extract(*transition));
-        else
-            summarise(path, *transition, decode);
-    }
+    endResetModel();
 }
 
-void KnownVersionsModel::summarise(const std::string& path, const Transition& transition,
-                                   const ValueDecoder& decode) {
-    const auto describe = [path, transition, decode] {
+void KnownVersionsModel::summarise(const Transition& transition) const {
+    const auto describe = [path = path_, transition, decode = decode_] {
         const auto& [before, after] = transition;
         if (*before == *after) return tr("same value");
         return changeSummary({decode(*before, path), decode(*after, path)});
     };
-    const auto show = [this, transition](const QString& text) {
-        if (!summaries_.contains(transition)) return;
-        summaries_[transition] = text;
-        Q_EMIT dataChanged(index(0, Change), index(countRows() - 1, Change));
-    };
+    const bool isSmall = comparisonCostOf(*transition.first, *transition.second) <= kInlineSummaryCost;
+    summaries_[transition] = isSmall ? describe() : QString();
+    if (isSmall) return;
 
-    summaries_[transition].clear();
-    BackgroundTask::run(decodingCostOf(transition.first->value_or("")) +
-                            decodingCostOf(transition.second->value_or("")),
-                        this, describe, show);
+    auto* const self = const_cast<KnownVersionsModel*>(this); // Qt declares data() as const.
+    BackgroundTask::run(self, describe, [self, transition](const QString& text) {
+        if (!self->summaries_.contains(transition)) return;
+        self->summaries_[transition] = text;
+        Q_EMIT self->dataChanged(self->index(0, Change), self->index(self->countRows() - 1, Change));
+    });
 }
 
 const KnownVersion* KnownVersionsModel::versionAt(int row) const {
@@ -83,8 +81,9 @@ QString KnownVersionsModel::changeText(int row) const {
     if (versionAt(row)->number == 0) return tr("created");
 
     const std::optional<Transition> transition = transitionAt(row);
-    const auto summary = transition ? summaries_.find(*transition) : summaries_.end();
-    return summary != summaries_.end() ? summary->second : QString();
+    if (!transition) return {};
+    if (!summaries_.contains(*transition)) summarise(*transition);
+    return summaries_.at(*transition);
 }
 
 QVariant KnownVersionsModel::data(const QModelIndex& cell, int role) const {

@@ -18,7 +18,8 @@ class KnownVersionsModel : public TableModel {
 
     explicit KnownVersionsModel(QObject* parent) : TableModel(ColumnCount, parent) {}
 
-    // Shows a result of ValueHistory::versionsOf(). Large values are compared in the background.
+    // Shows a result of ValueHistory::versionsOf(). Two versions are compared only when a view
+    // requests their row, and in the background unless they are small.
     void setVersions(const std::string& path, const std::vector<KnownVersion>& versions,
                      const ValueDecoder& decode);
     // Returns the version in a row, or null if the row names missing versions or does not exist.
@@ -37,11 +38,13 @@ class KnownVersionsModel : public TableModel {
     int countRows() const override { return int(rows_.size()); }
     QStringList titles() const override;
     std::optional<Transition> transitionAt(int row) const;
-    void summarise(const std::string& path, const Transition& transition, const ValueDecoder& decode);
+    void summarise(const Transition& transition) const;
     QString changeText(int row) const;
 
     std::vector<Row> rows_;
-    std::map<Transition, QString> summaries_; // A text is empty while it is being computed.
+    std::string path_;
+    ValueDecoder decode_;
+    mutable std::map<Transition, QString> summaries_; // A text is empty while it is being computed.
 };
 
 } // namespace viv

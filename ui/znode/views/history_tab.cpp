@@ -144,8 +144,7 @@ void HistoryTab::compare() {
     title_->setText(selected == current ? tr("Current value")
                                         : tr("From version %1 to the current value").arg(selected->number));
     BackgroundTask::run(
-        decodingCostOf(selected->value->value_or("")) + decodingCostOf(current->value->value_or("")),
-        comparison_.get(),
+        comparisonCostOf(*selected->value, *current->value), comparison_.get(),
         [before = selected->value, after = current->value, path = path_,
          decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
             const TextChange texts = textsForComparison({decode(*before, path), decode(*after, path)});
