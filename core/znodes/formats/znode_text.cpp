@@ -28,7 +28,8 @@ bool isPlainText(std::string_view bytes) {
     const auto isControl = [](unsigned char byte) {
         return (byte < 0x20 && byte != '\t' && byte != '\n' && byte != '\r') || byte == 0x7f;
     };
-    return std::none_of(bytes.begin(), bytes.end(), isControl) && isUtf8(bytes);
+    const auto isAscii = [](unsigned char byte) { return byte < 0x80; };
+    return std::ranges::none_of(bytes, isControl) && (std::ranges::all_of(bytes, isAscii) || isUtf8(bytes));
 }
 
 void addDataJson(boost::json::object& out, const Buffer& data) {

@@ -3,6 +3,9 @@
 #include "base/characters.h"
 #include "base/parse.h"
 
+#include <array>
+#include <cstdint>
+
 namespace zk::summary {
 namespace {
 
@@ -46,6 +49,34 @@ constexpr std::string_view kProseWords[] = {"pass",        "password", "password
 constexpr std::string_view kUserAttributes[] = {"id",   "name", "agent", "email",
                                                 "home", "dir",  "role",  "group"};
 
+// Returns one bit for each letter of the alphabet that the text contains, in either case.
+constexpr std::uint32_t lettersOf(std::string_view text) {
+    std::uint32_t letters = 0;
+    for (const char each : text) {
+        if (each >= 'a' && each <= 'z') letters |= 1U << (each - 'a');
+        if (each >= 'A' && each <= 'Z') letters |= 1U << (each - 'A');
+    }
+    return letters;
+}
+
+// Returns true if `letters` include all those of one of the words.
+template <const auto& Words>
+bool canSpellOneOf(std::uint32_t letters) {
+    static constexpr auto kNeeded = [] {
+        std::array<std::uint32_t, std::size(Words)> needed{};
+        std::ranges::transform(Words, needed.begin(), lettersOf);
+        return needed;
+    }();
+    return std::ranges::any_of(kNeeded, [letters](std::uint32_t needed) { return (needed & ~letters) == 0; });
+}
+
+// Most names lack a letter of every word that could make them a secret, so they need no search.
+bool mayContainSecretWord(std::string_view name) {
+    const std::uint32_t letters = lettersOf(name);
+    return canSpellOneOf<kSecretWords>(letters) || canSpellOneOf<kSecretEndings>(letters) ||
+           canSpellOneOf<kCodisPasswords>(letters) || canSpellOneOf<kAmbiguousEndings>(letters);
+}
+
 } // namespace
 
 std::string lastWordOf(std::string_view name) {
@@ -68,7 +99,7 @@ std::optional<std::string> afterSecretWord(std::string_view name) {
 }
 
 Secrecy secrecyOf(std::string_view name) {
-    if (isOneOf(name, kHarmlessNames)) return Secrecy::None;
+    if (!mayContainSecretWord(name) || isOneOf(name, kHarmlessNames)) return Secrecy::None;
 
     const std::string last = lastWordOf(name);
     if (isOneOf(last, kSecretEndings) || isOneOf(name, kCodisPasswords)) return Secrecy::Certain;

@@ -23,6 +23,7 @@ std::size_t SettingText::endOfLine(std::size_t at) const {
 
 std::size_t SettingText::endOfUnquoted(std::size_t at, std::string_view stops) const {
     for (; at < size() && !hasAny(at, stops); ++at) {
+        if (text_[at] != '\\') continue;
         if (has(at, "\\\r\n"))
             at += 2;
         else if (has(at, "\\\n") || has(at, "\\\\"))

@@ -28,11 +28,15 @@ class SettingText {
     }
     // Returns true if one of the characters is at this position.
     bool hasAny(std::size_t at, std::string_view characters) const {
-        return characters.find((*this)[at]) != std::string_view::npos;
+        // For so few characters, a loop is several times as fast as string_view::find(), which calls
+        // memchr().
+        return std::ranges::find(characters, (*this)[at]) != characters.end();
     }
     // Returns the first position from `at` that has none of the characters.
     std::size_t skip(std::size_t at, std::string_view characters) const {
-        return bounded(text_.find_first_not_of(characters, at));
+        while (at < size() && hasAny(at, characters))
+            ++at;
+        return bounded(at);
     }
     // Returns the next position of `part`, or size(). The result is cached, so that repeated searches do not
     // read the same text again. `part` must be a literal.
