@@ -27,6 +27,13 @@ bool matchesName(std::string_view pattern, std::string_view name) {
 bool matchesPattern(std::string_view pattern, std::string_view path) {
     if (!pattern.starts_with('/')) return false;
 
+    // Most paths lack one of the pattern's literal names, and finding that out needs no lists.
+    for (std::string_view rest = pattern; !rest.empty();) {
+        const std::string_view name = takeUntil(rest, '/');
+        if (name.find('*') == std::string_view::npos && path.find(name) == std::string_view::npos)
+            return false;
+    }
+
     const std::vector<std::string_view> wanted = namesInPath(pattern), names = namesInPath(path);
     return matchesWithWildcard(wanted, names, "**", [&](std::size_t element, std::size_t item) {
         return singleStepIf(matchesName(wanted[element], names[item]));

@@ -30,6 +30,11 @@ Result<std::string> latin1FromUtf8(std::string_view text) {
     return bytes;
 }
 
+// Such a text needs neither a conversion of its encoding or line endings, nor escapes.
+bool isAsciiWithLineFeeds(std::string_view text) {
+    return std::ranges::all_of(text, [](char each) { return (each >= ' ' && each <= '~') || each == '\n'; });
+}
+
 // Uses the codecs that every program has. `bytes` must outlive the result.
 EditableValue openWithoutCodecs(const std::string& path, const std::string& bytes) {
     Unpacked value = unpack(bytes);
@@ -135,7 +140,11 @@ struct ValueRewriter {
 
         Content content = options.decode(znode.path, znode.bytes.value());
         if (!content.isText || content.problem) return openWithoutCodecs(znode.path, znode.bytes.value());
-        return {std::move(content), [this, &znode](const std::string& edited) {
+        const bool isVerbatim = content.bytes == znode.bytes && isAsciiWithLineFeeds(content.bytes);
+        return {std::move(content),
+                [this, &znode, isVerbatim](const std::string& edited) -> Result<std::string> {
+                    // In viv, each call of the encoder is a round trip to another process.
+                    if (isVerbatim && isAsciiWithLineFeeds(edited)) return edited;
                     return options.encode(znode.path, *znode.bytes, edited);
                 }};
     }

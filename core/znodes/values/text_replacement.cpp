@@ -50,9 +50,9 @@ bool touchesSecret(const std::vector<summary::SecretRange>& secrets, Range range
     return next != secrets.end() && next->start < range.end + margin;
 }
 
-// Returns true if each secret of `before` is still a whole secret in `after`.
-bool keepsSecrets(std::string_view path, std::string_view before, std::string_view after) {
-    const std::vector<summary::SecretRange> wanted = summary::secretRangesOfValue(path, before);
+// Returns true if each of the secrets in `before` is still a whole secret in `after`.
+bool keepsSecrets(std::string_view path, std::string_view before,
+                  const std::vector<summary::SecretRange>& wanted, std::string_view after) {
     if (wanted.empty()) return true;
 
     auto next = wanted.begin();
@@ -63,15 +63,22 @@ bool keepsSecrets(std::string_view path, std::string_view before, std::string_vi
     return next == wanted.end();
 }
 
+std::vector<summary::SecretRange> secretsToKeep(std::string_view path, std::string_view text,
+                                                Secrets secrets) {
+    return secrets == Secrets::Keep ? summary::secretRangesOfValue(path, text)
+                                    : std::vector<summary::SecretRange>();
+}
+
 // Replaces in the different forms of one value.
 struct FormReplacer {
     std::string_view path;
     const matching::Replacer& replacer;
     Secrets secrets;
+    std::string_view original;
+    const std::vector<summary::SecretRange>& keptInOriginal;
 
     Result<TextReplacement> replaceIn(std::string_view text) const {
-        const auto kept = secrets == Secrets::Keep ? summary::secretRangesOfValue(path, text)
-                                                   : std::vector<summary::SecretRange>();
+        const auto kept = text == original ? keptInOriginal : secretsToKeep(path, text, secrets);
         // A group in a lookaround can copy a secret that is outside the match.
         const auto copiesSecret = [&kept](Range group) {
             return group.begin < group.end && touchesSecret(kept, group);
@@ -116,10 +123,10 @@ struct FormReplacer {
 
 Result<TextReplacement> replaceInText(std::string_view stored, std::string_view path,
                                       const matching::Replacer& replacer, Layouts layouts, Secrets secrets) {
+    const std::vector<summary::SecretRange> kept = secretsToKeep(path, stored, secrets);
     Result<TextReplacement> result =
-        FormReplacer{path, replacer, secrets}.replaceInDisplayed(stored, layouts);
-    if (result && result->count > 0 && secrets == Secrets::Keep)
-        result->harmsSecret = !keepsSecrets(path, stored, result->text);
+        FormReplacer{path, replacer, secrets, stored, kept}.replaceInDisplayed(stored, layouts);
+    if (result && result->count > 0) result->harmsSecret = !keepsSecrets(path, stored, kept, result->text);
     return result;
 }
 

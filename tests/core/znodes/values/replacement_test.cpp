@@ -36,6 +36,25 @@ TEST(SubtreeReplacement, MatchesDisplayedAndStoredJsonAndKeepsItOnOneLine) {
     EXPECT_EQ(afterReplacing({R"("max": 16)"}, "x", Layouts::Stored), "unchanged");
 }
 
+TEST(SubtreeReplacement, UsesTheEncoderUnlessTheValueIsAndRemainsPlainAscii) {
+    const auto storedAfter = [](const std::string& bytes, const std::string& text,
+                                const std::string& newText) {
+        subtrees::SubtreeContents source;
+        source.znodes.push_back({"/a", bytes, {}, {}});
+        const ReplaceOptions options{
+            .decode = [&text](const std::string&, const std::string&) { return Content{text, true}; },
+            .encode = [](const std::string&, const std::string&,
+                         const std::string&) { return std::string("encoded"); }};
+        const auto replaced =
+            replaceInSubtrees(source, matching::Replacer::compile({"db"}, newText).value(), options);
+        return replaced.value().request.znodes->front().value.value().value();
+    };
+    EXPECT_EQ(storedAfter("h=db\n", "h=db\n", "x"), "h=x\n");
+    EXPECT_EQ(storedAfter("h=db\n", "h=db\n", "\xC3\xA4"), "encoded");
+    EXPECT_EQ(storedAfter("h=db\r\n", "h=db\r\n", "x"), "encoded");
+    EXPECT_EQ(storedAfter("db==", "decoded db", "x"), "encoded");
+}
+
 // The test builds each value from its parts, so it knows the secrets without asking the scanner.
 TEST(SubtreeReplacement, ChangesEverythingExceptTheSecrets) {
     const std::pair<std::string, std::string> notations[] = {
