@@ -16,8 +16,11 @@ namespace {
 
 constexpr const char *kDecoderOption = "--decode-for-parent", *kDecoderVersion = "3";
 
-void writeDecoderField(std::ostream& out, std::string_view bytes) {
-    out << ':' << base64(bytes) << '\n' << std::flush;
+// Each flush wakes the other process, so the fields of one message are sent together.
+void writeDecoderFields(std::ostream& out, std::initializer_list<std::string_view> fields) {
+    for (const std::string_view bytes : fields)
+        out << ':' << base64(bytes) << '\n';
+    out.flush();
 }
 
 std::optional<std::string> readDecoderField(std::istream& in) {
@@ -36,15 +39,13 @@ class DecoderProcess {
     }
     ~DecoderProcess() {
         if (!isUsable()) return;
-        writeDecoderField(request_, "");
+        writeDecoderFields(request_, {""});
         child_.wait(error_);
     }
 
     Result<std::string> convert(const std::string& path, const std::string& bytes, const std::string& edit) {
         if (isUsable()) {
-            writeDecoderField(request_, path);
-            writeDecoderField(request_, bytes);
-            writeDecoderField(request_, edit);
+            writeDecoderFields(request_, {path, bytes, edit});
             const auto message = readDecoderField(response_), text = readDecoderField(response_);
             if (message && !message->empty()) return Error{Errc::Malformed, Sentence::data(*message)};
             if (text) return *text;
@@ -105,8 +106,9 @@ bool isDecoderProcess(int argc, char** argv) {
 }
 
 void serveAsDecoder(const Decode& decode, const Encode& encode) {
-    std::signal(SIGINT, SIG_IGN); // Ctrl+C reaches both processes, and the parent ends this one.
-    writeDecoderField(std::cout, kDecoderVersion);
+    std::signal(SIGINT, SIG_IGN);     // Ctrl+C reaches both processes, and the parent ends this one.
+    std::ios::sync_with_stdio(false); // Otherwise each character is read by a call of its own.
+    writeDecoderFields(std::cout, {kDecoderVersion});
     while (const auto path = readDecoderField(std::cin)) {
         const auto bytes = path->empty() ? std::nullopt : readDecoderField(std::cin);
         const auto edit = bytes ? readDecoderField(std::cin) : std::nullopt;
@@ -114,8 +116,7 @@ void serveAsDecoder(const Decode& decode, const Encode& encode) {
 
         const Result<std::string> text =
             edit->empty() ? decode(*path, *bytes) : encode(*path, *bytes, edit->substr(1));
-        writeDecoderField(std::cout, text ? "" : text.error().message());
-        writeDecoderField(std::cout, text ? *text : "");
+        writeDecoderFields(std::cout, {text ? "" : text.error().message(), text ? *text : ""});
     }
 }
 
