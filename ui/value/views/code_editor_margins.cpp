@@ -115,6 +115,16 @@ void CodeEditor::findYamlBlocks() {
     constexpr int kDeepest = QsciScintilla::SC_FOLDLEVELNUMBERMASK;
     if (syntax_ != Syntax::Yaml || lexer_ == nullptr) return;
 
+    // Scintilla examines each new block, in order to unfold its lines. That is slow, and needless without
+    // folds.
+    const long automatic = sci_->SendScintilla(QsciScintilla::SCI_GETAUTOMATICFOLD);
+    const bool hasFolds = sci_->SendScintilla(QsciScintilla::SCI_GETALLLINESVISIBLE) == 0;
+    QSignalBlocker quiet(sci_);
+    if (hasFolds)
+        quiet.unblock();
+    else
+        sci_->SendScintilla(QsciScintilla::SCI_SETAUTOMATICFOLD, 0UL);
+
     ulong number = 0;
     for (const zk::syntax::FoldedLine& line : zk::syntax::yamlFolding(view())) {
         long level = std::min(QsciScintilla::SC_FOLDLEVELBASE + line.depth, kDeepest);
@@ -122,6 +132,7 @@ void CodeEditor::findYamlBlocks() {
         if (line.isBlank) level |= QsciScintilla::SC_FOLDLEVELWHITEFLAG;
         sci_->SendScintilla(QsciScintilla::SCI_SETFOLDLEVEL, number++, level);
     }
+    sci_->SendScintilla(QsciScintilla::SCI_SETAUTOMATICFOLD, ulong(automatic));
 }
 
 void CodeEditor::toggleAllFolds() {
