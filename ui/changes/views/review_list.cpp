@@ -308,7 +308,8 @@ int ReviewList::sharedWidth() const {
 int ReviewList::neededPathWidth() const {
     constexpr int kMeasuredRows = 200, kSlack = 4;
     int longestPath = 0;
-    for (int row = 0; row < std::min(model_.rowCount(), kMeasuredRows); ++row)
+    // Once a path is wider than the whole list, a longer one would not change the layout.
+    for (int row = 0; row < std::min(model_.rowCount(), kMeasuredRows) && longestPath <= width(); ++row)
         longestPath = std::max(longestPath,
                                table_->sizeHintForIndex(model_.index(row, ReviewModel::PathColumn)).width());
     return longestPath + kSlack;
