@@ -24,6 +24,10 @@ if(TARGET vivarium_console)
     SOURCES find_bench.cpp
     DEPENDS local views
     EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
+  zk_program(job_bench
+    SOURCES job_bench.cpp
+    DEPENDS local monitor views
+    EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
   zk_program(recording_bench
     SOURCES recording_bench.cpp
     DEPENDS views sim
@@ -36,7 +40,7 @@ if(TARGET vivarium_console)
     SOURCES history_bench.cpp
     DEPENDS views
     EXTERNAL Qt6::Widgets)
-  foreach(program find_bench connections_bench history_bench tree_bench idle_bench value_bench review_bench recording_bench election_bench)
+  foreach(program find_bench job_bench connections_bench history_bench tree_bench idle_bench value_bench review_bench recording_bench election_bench)
     target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})
   endforeach()
 endif()
