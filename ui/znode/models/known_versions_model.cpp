@@ -15,8 +15,11 @@ namespace {
 constexpr std::size_t kInlineSummaryCost = BackgroundTask::kInlineBytes / 16;
 
 QString missingVersionsText(std::int32_t first, std::int32_t last) {
-    if (first == last) return KnownVersionsModel::tr("The console has no record of version %1.").arg(first);
-    return KnownVersionsModel::tr("The console has no record of versions %1 to %2.").arg(first).arg(last);
+    if (first == last)
+        return viv::KnownVersionsModel::tr("The console has no record of version %1.").arg(first);
+    return viv::KnownVersionsModel::tr("The console has no record of versions %1 to %2.")
+        .arg(first)
+        .arg(last);
 }
 
 } // namespace
