@@ -370,6 +370,10 @@
             <numerusform>%Ln 行不同，包括被遮盖的文本</numerusform>
         </translation>
     </message>
+    <message>
+        <source>too many differences to count</source>
+        <translation>差异过多，无法统计</translation>
+    </message>
 </context>
 <context>
     <name>ConnectionFileText</name>
@@ -21340,6 +21344,14 @@ What to do: %2</source>
     <message>
         <source>The order of the keys differs too. It is copied only if you select the whole znode.</source>
         <translation>键的顺序也不同。只有勾选整个节点时才会复制顺序。</translation>
+    </message>
+    <message>
+        <source>The texts differ too much to compare them line by line, so identical lines may be listed as changed.</source>
+        <translation>两份文本差异过大，无法逐行比较，因此相同的行也可能被列为已更改。</translation>
+    </message>
+    <message>
+        <source>There are too many differences to count.</source>
+        <translation>差异过多，无法统计。</translation>
     </message>
 </context>
 <context>
