@@ -174,6 +174,16 @@ class Matching(ProjectCase):
         self.assertNotIn("Warning", self.ensemble("up").stderr)
         self.assertEqual(self.get("/app/colour"), "red")
 
+    def test_up_imports_the_seed_after_a_wipe_even_if_the_lab_has_znodes(self):
+        lab = json.loads(self.ensemble("up", "--json").stdout)["directory"]
+        for is_running in True, False:
+            if not is_running:
+                self.ensemble("down")
+            self.ensemble("reset", "--yes", "--dir", lab)
+            self.ensemble("run", "--dir", lab, "--", VIV, "shell", "create", "/busy")
+            self.ensemble("up")
+            self.assertEqual(self.get("/app/colour"), "blue")
+
     def test_reset_deletes_nothing_if_the_seed_is_invalid(self):
         self.ensemble("up")
         self.viv("shell", "set", "/app/colour", "mine")

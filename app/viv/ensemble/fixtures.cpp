@@ -91,7 +91,8 @@ std::string importErrors(const boost::json::object& result, bool overwrites, boo
     } else if (!skipped.empty()) {
         text += stringIn(skipped.front().at("path")) + " exists, and could not be compared or overwritten.\n";
         text += "Znodes skipped: " + std::to_string(skipped.size()) +
-                ". If their ACLs deny access, run viv ensemble reset before the import.\n";
+                (isOfProject ? ".\n"
+                             : ". If their ACLs deny access, run viv ensemble reset before the import.\n");
     }
 
     if (codes.contains("Unimplemented"))

@@ -115,7 +115,8 @@ Result<void> importSeed(const EnsembleArguments& arguments, ensemble::Ensemble& 
     if (*state == Changed || *state == Current) return {};
 
     if (auto begun = ensemble::writeProjectRecord(directory, {arguments.project, {}}); !begun) return begun;
-    if (auto imported = importFixtures(lab, arguments, *state == Needed, std::cerr); !imported)
+    if (auto imported = importFixtures(lab, arguments, *state == Needed || arguments.overwrite, std::cerr);
+        !imported)
         return imported;
     return ensemble::writeProjectRecord(directory, {arguments.project, *digest});
 }
@@ -221,10 +222,13 @@ int resetProject(EnsembleArguments arguments) {
     if (wasRunning)
         if (const auto lasts = checkKeepsRunning(arguments); !lasts) return fail(lasts.error().message());
 
+    arguments.overwrite = true; // A client that reconnects may create znodes of the seed before the import.
     Result<void> result = clearProjectLab(arguments, deletesLab);
     if (result) result = matchDefinition(arguments, lock);
     if (result && !wasRunning) result = stopProjectLab(arguments.lab.directory);
-    if (!result) return fail(result.error().message());
+    if (!result)
+        return fail(result.error().message() +
+                    "\nIf clients are using the lab, stop them, and run viv ensemble reset again.");
 
     std::cout << "Reset lab \"" << arguments.name << "\" in " << arguments.lab.directory << "\n";
     return wasRunning ? printLabStatus(arguments) : 0;

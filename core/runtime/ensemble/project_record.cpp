@@ -28,4 +28,9 @@ Result<void> writeProjectRecord(const std::string& labDirectory, const ProjectRe
                                     record.project);
 }
 
+Result<void> forgetSeed(const std::string& labDirectory) {
+    const ProjectRecord record = labDirectory.empty() ? ProjectRecord() : readProjectRecord(labDirectory);
+    return record.seed.empty() ? Result<void>() : writeProjectRecord(labDirectory, {record.project, {}});
+}
+
 } // namespace zk::ensemble

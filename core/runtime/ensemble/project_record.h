@@ -19,5 +19,8 @@ struct ProjectRecord {
 // Returns an empty record if the lab has none, or if it cannot be read.
 ProjectRecord readProjectRecord(const std::string& labDirectory);
 Result<void> writeProjectRecord(const std::string& labDirectory, const ProjectRecord& record);
+// Call this before wiping a lab. Clients may create znodes at once afterwards, so the tree cannot show that
+// the seed is missing. It does nothing if the directory is empty, or if the lab has no imported seed.
+Result<void> forgetSeed(const std::string& labDirectory);
 
 } // namespace zk::ensemble

@@ -1,6 +1,7 @@
 #include "lab/saved_labs.h"
 
 #include "base/path.h"
+#include "ensemble/project_record.h"
 #include "lab/files.h"
 #include "lab/layout.h"
 #include "lab/member_list.h"
@@ -410,6 +411,7 @@ Result<void> SavedLabs::wipe(const std::string& name, const std::string& directo
     const auto servers = readLayout(*disk_, held->directory);
     if (!servers) return servers.error();
     if (auto place = checkPlace(*servers); !place) return place;
+    if (auto forgotten = ensemble::forgetSeed(held->directory); !forgotten) return forgotten;
     return removeEach(held->files.data);
 }
 
