@@ -264,8 +264,9 @@ void checkRivalLeaders(const Situation& situation, Alarm& alarm) {
         alarm.withdraw(kEnsemble);
     if (names.empty()) return;
     alarm.raise(kEnsemble, Core::tr("More than one server acts as the leader"),
-                Core::tr("These servers accept writes independently of each other: %1. Clients see different "
-                         "data, depending on the server that they reach.",
+                Core::tr("These servers each report that they lead or are standalone: %1. A leader that has "
+                         "lost its quorum commits nothing, and steps down within syncLimit. If this lasts "
+                         "longer, the servers accept writes independently of each other.",
                          listText(names)));
 }
 

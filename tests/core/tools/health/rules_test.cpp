@@ -63,7 +63,7 @@ const ModelledIncident kModelledIncidents[] = {
     {"no-quorum", Severity::Critical, 1, [](Model& m) { m.servers[0].state = m.servers[1].state = State::NotServing; },
      restoreServers, "The ensemble has no quorum."},
     {"two-leaders", Severity::Critical, 2, [](Model& m) { m.servers[0].state = State::Leading; }, restoreServers,
-     "These servers accept writes independently of each other: 1 (zk1:2181), 3 (zk3:2181)."},
+     "report that they lead or are standalone: 1 (zk1:2181), 3 (zk3:2181). A leader that has lost its quorum commits nothing"},
     {"zxid-decreased", Severity::Critical, 1, [](Model& m) { m.zxid = Zxid(1, 0); },
      [](Model& m) { stopServers(m), restoreServers(m), m.zxid = Zxid(8, 0); },
      "Data has probably been lost. The zxid of server 3 decreased from 0x7000003e8 to 0x100000000."},
