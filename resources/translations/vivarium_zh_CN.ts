@@ -5019,10 +5019,6 @@ Another lab is running. To use it, add --lab %2</source>
         <translation>有多台服务器在充当 Leader</translation>
     </message>
     <message>
-        <source>These servers accept writes independently of each other: %1. Clients see different data, depending on the server that they reach.</source>
-        <translation>以下服务器各自独立地接受写入：%1。客户端连接到不同的服务器时会看到不同的数据。</translation>
-    </message>
-    <message>
         <source>Digest mismatches since it started: %1.</source>
         <translation>启动以来摘要不一致的次数：%1。</translation>
     </message>
@@ -13635,10 +13631,6 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>%1如果占用者是本集群的另一台服务器，请检查两者的 myid 是否都是 %2。</translation>
     </message>
     <message>
-        <source>Nothing listens on port %1. Start that server. If it exits, name each server by its zoo.cfg instead of its port, so that mistakes such as a duplicate myid can be found.</source>
-        <translation>端口 %1 上没有程序在监听。请启动该服务器。如果它退出了，请用 zoo.cfg 而不是端口来指定各台服务器，以便查找 myid 重复等错误。</translation>
-    </message>
-    <message>
         <source>Three servers respond.</source>
         <translation>三台服务器都有响应。</translation>
     </message>
@@ -13673,6 +13665,14 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>Children that are not contenders: %1. They may belong to another recipe, or block the contenders, so the holder is unknown.</source>
         <translation>不是竞争者的子节点：%1 个。它们可能属于另一种实现，也可能阻塞竞争者，因此持有者未知。</translation>
+    </message>
+    <message>
+        <source>Nothing listens on port %1. Start that server, or read its log if it has exited. To check myid and the other settings, name each zoo.cfg, and use an absolute dataDir.</source>
+        <translation>端口 %1 上没有程序在监听。请启动该服务器；如果它已退出，请查看其日志。要检查 myid 和其他设置，请指定各个 zoo.cfg，并使用绝对路径的 dataDir。</translation>
+    </message>
+    <message>
+        <source>These servers each report that they lead or are standalone: %1. A leader that has lost its quorum commits nothing, and steps down within syncLimit. If this lasts longer, the servers accept writes independently of each other.</source>
+        <translation>以下服务器都报告自己是 Leader 或单机服务器：%1。失去法定人数的 Leader 不会提交任何写入，并会在 syncLimit 内卸任。如果持续时间更长，则说明这些服务器在各自独立地接受写入。</translation>
     </message>
 </context>
 <context>
@@ -22080,6 +22080,10 @@ This lab runs in another process.</source>
     <message>
         <source>Clients</source>
         <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Right-click the diagram for the actions on servers and links.</source>
+        <translation>右键单击示意图，可对服务器和链路执行操作。</translation>
     </message>
 </context>
 <context>

@@ -151,6 +151,7 @@ UNMEASURED = {
     *names("ensemble ", "add-server clone down expire list logs move-ports record remove-server reset restart rm run sessions settings "
                         "start stop trace up wipe"),
     *names("lesson ", "check run"),
+    *names("lesson.", "open"),
     *names("server ", "restart run start stop"),
     *names("shell ", "4lw admin getEphemerals setquota"),
     *names("changes.", "commit discard"),
@@ -159,7 +160,7 @@ UNMEASURED = {
     *names("connection.", "previous remove"),
     *names("connections.", "export import"),
     *names("directory.", "download open"),
-    *names("exercise.", "hint undo wait"),
+    *names("exercise.", "hint save undo wait"),
     *names("lab.", "addObserver addServer all.restart all.start all.stop close history replayElection saved settings takeBack wipe"),
     *names("operate.", "activity commands compare exportCharts exportHistory health report sessions"),
     *names("panel.", "changes log requests search tracked"),

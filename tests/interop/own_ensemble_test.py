@@ -41,6 +41,14 @@ class OwnEnsemble(unittest.TestCase):
     def test_a_failover_of_apache_servers_named_by_their_files(self):
         self.fail_over("apache", lambda server: server.config)
 
+    def test_a_relative_data_directory_is_not_looked_for(self):
+        with peers.Ensemble(["vivarium"] * 3) as ensemble:
+            ensemble.start_led_by_last()
+            files = [ensemble.folder / f"relative{index}.cfg" for index in range(3)]
+            for file, server in zip(files, ensemble.servers, strict=True):
+                file.write_text(server.config.read_text() + "\ndataDir=./data\n")
+            self.assertIn("2 of 5 goals met. Stop the leader", lesson("watch", "--seconds", 3, *files).stderr)
+
     def test_a_duplicate_myid_is_named(self):
         with peers.Ensemble(["vivarium"] * 3) as ensemble:
             (ensemble[3].data / "myid").write_text("2\n")

@@ -52,10 +52,9 @@ Sentence problemOf(const LocalServer& server) {
             return Core::tr(
                 "Nothing listens on port %1. Start that server, or read its log if it has exited.",
                 server.port);
-        return Core::tr(
-            "Nothing listens on port %1. Start that server. If it exits, name each server by its zoo.cfg "
-            "instead of its port, so that mistakes such as a duplicate myid can be found.",
-            server.port);
+        return Core::tr("Nothing listens on port %1. Start that server, or read its log if it has exited. To "
+                        "check myid and the other settings, name each zoo.cfg, and use an absolute dataDir.",
+                        server.port);
     case State::NotResponding:
         return Core::tr(
             "Port %1 accepts connections, but does not respond. Polling cannot decide whether that "

@@ -16,7 +16,7 @@ struct LocalServer {
     std::uint16_t port = 0; // The client port.
     // Down means that nothing listens on the port, and Unknown that the response was not that of ZooKeeper.
     State state = State::Down;
-    std::optional<config::ServerConfig> config{}; // This is set if the server was named by its zoo.cfg.
+    std::optional<config::ServerConfig> config{}; // It is empty if the zoo.cfg or its myid is unknown.
 };
 
 // Polls the server with this client port or zoo.cfg. It blocks, and may be called on any thread.

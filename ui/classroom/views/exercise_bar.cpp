@@ -211,7 +211,8 @@ QString ExerciseBar::statusText() const {
     if (crashes && starts) return tr("To crash or start a server, click it or type its number.");
     if (crashes) return tr("To crash a server, click it or type its number.");
     if (starts) return tr("To start a server, click it or type its number.");
-    return {};
+    if (zk::lesson::allows(exercise, "split") || std::ranges::all_of(choices(), isClientAction)) return {};
+    return tr("Right-click the diagram for the actions on servers and links.");
 }
 
 void ExerciseBar::placeHintButton() {

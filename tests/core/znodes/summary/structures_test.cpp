@@ -1,5 +1,6 @@
 // Summaries of trees that the tests build, in the formats of the applications' source code.
 #include "formats/packing.h"
+#include "summary/cells.h"
 #include "summary_tree.h"
 
 #include <map>
