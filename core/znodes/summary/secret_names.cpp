@@ -15,7 +15,8 @@ constexpr std::string_view kSecretWords[] = {
     "cipherkey",  "encryptionkey", "encryptkey", "hmackey",  "keystorekey", "masterkey", "privatekey",
     "serverkey",  "sharedkey",     "signingkey", "storedkey"};
 // These must end the name, because "bypass", "passive" and "product_author" are not secrets.
-constexpr std::string_view kSecretEndings[] = {"pass", "requirepass", "storepass", "keypass", "masterauth"};
+constexpr std::string_view kSecretEndings[] = {"pass",       "requirepass", "storepass", "keypass",
+                                               "masterauth", "pw",          "bindpw",    "rootpw"};
 constexpr std::string_view kCodisPasswords[] = {"product_auth", "session_auth"};
 constexpr std::string_view kAmbiguousEndings[] = {"auth", "authorization"};
 

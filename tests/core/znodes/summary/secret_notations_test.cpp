@@ -77,8 +77,8 @@ const Notation kNotations[] = {
     {"- 'SHOW@%:HIDE'"},
     {"url=Protocol=SHOW;AccountKey=HIDE;Suffix=SHOW", "+/="}};
 
-const std::string kNames[] = {"password", "db.password",    "DB_PASS",
-                              "apiKey",   "encryption.key", "client-secret"};
+const std::string kNames[] = {"password",       "db.password",   "DB_PASS", "apiKey",
+                              "encryption.key", "client-secret", "DB_PW",   "bindpw"};
 
 const std::string kHarmless[] = {"host=SHOW",
                                  "port: SHOW",
