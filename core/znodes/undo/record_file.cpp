@@ -76,7 +76,7 @@ Result<void> replaceRecordFile(const std::string& path, std::string_view record,
     const Result<std::string> stored = storedRecord(record, secrecy, keys);
     if (!stored) return stored.error();
     return storage::replaceFile(*storage::privateDisk(), path, fileHeader() + *stored,
-                                {.permissions = {.isPrivate = true}, .syncs = false});
+                                {.permissions = {.isPrivate = true}});
 }
 
 Result<void> encryptRecordFile(const std::string& path, std::span<const std::string> records,

@@ -53,7 +53,7 @@ class RecordWriter {
     Result<void> state_;
 };
 
-// Atomically replaces a file with one that contains only this record. The file is not synced.
+// Atomically and durably replaces a file with one that contains only this record.
 Result<void> replaceRecordFile(const std::string& path, std::string_view record, Secrecy secrecy,
                                const KeyRing& keys);
 // Atomically and durably replaces a file. The records are encrypted, except for a non-empty `publicRecord`,
