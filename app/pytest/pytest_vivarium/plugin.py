@@ -10,6 +10,7 @@ import pytest
 from pytest_vivarium.lab import Lab, temporary_lab
 from pytest_vivarium.program import VivariumError
 
+_RUN_VARIABLE = "VIV_RUN_LAB"  # Only `viv ensemble run` sets it, unlike VIV_LAB.
 _FIRST_USER = pytest.StashKey[str]()
 _LAB = pytest.StashKey[Lab]()  # An item has it while its lab is running.
 
@@ -43,7 +44,7 @@ def _lab_of_run(request: pytest.FixtureRequest, servers: int | None) -> Lab:
         raise VivariumError("viv ensemble run has one lab, but each test needs its own. Select one test, without parallel workers, "
                             "or start pytest without viv ensemble run.")
 
-    lab = Lab(os.environ["VIV_LAB"])
+    lab = Lab(os.environ[_RUN_VARIABLE])
     if servers is not None and servers != sum(not server["observer"] for server in lab.status()["servers"]):
         raise VivariumError(f"This test needs a lab of another size. Add --servers {servers} to viv ensemble run.")
     return lab
@@ -54,7 +55,7 @@ def zookeeper(request: pytest.FixtureRequest) -> collections.abc.Iterator[Lab]:
     """A new ZooKeeper ensemble for this test, as the nearest vivarium.yaml defines it. By default, it has three servers."""
     marker = request.node.get_closest_marker("zookeeper")
     servers = None if marker is None else _marker_servers(*marker.args, **marker.kwargs)
-    is_below_run = "VIV_LAB" in os.environ and "ZOOKEEPER_CONNECT" in os.environ
+    is_below_run = _RUN_VARIABLE in os.environ
     with contextlib.nullcontext(_lab_of_run(request, servers)) if is_below_run else temporary_lab(request.path.parent, servers) as lab:
         request.node.stash[_LAB] = lab
         yield lab

@@ -23,6 +23,10 @@ namespace zk::viv {
 
 namespace {
 
+// Users set VIV_LAB themselves, so only this variable permits the test plugins to use a lab that they did not
+// start.
+constexpr const char* kRunVariable = "VIV_RUN_LAB";
+
 Result<ensemble::LabOptions> withRunDirectory(const EnsembleArguments& arguments) {
     ensemble::LabOptions options = arguments.lab;
     if (options.data != ensemble::LabOptions::Data::Temporary || !options.directory.empty())
@@ -134,7 +138,9 @@ std::vector<std::string> CommandLab::stop() {
 
 launch::UserCommand CommandLab::command() const {
     return {arguments_.command,
-            {{ensemble::kConnectVariable, ownConnectString(ensemble().view())}, {kLabVariable, directory_}}};
+            {{ensemble::kConnectVariable, ownConnectString(ensemble().view())},
+             {kLabVariable, directory_},
+             {kRunVariable, directory_}}};
 }
 
 std::string evidenceText(const std::vector<std::string>& warnings, const std::string& keptDirectory) {

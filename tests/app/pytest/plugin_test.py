@@ -193,6 +193,22 @@ def test_the_fault_search_finds_a_bug_in_an_unchanged_test(project):
     assert "expected the seed and one job" in "".join(failure["errors"])
 
 
+def test_a_lab_that_the_users_variables_name_is_left_alone(zookeeper, client, pytester, monkeypatch):
+    monkeypatch.setenv("VIV_LAB", zookeeper.directory)
+    monkeypatch.setenv("ZOOKEEPER_CONNECT", zookeeper.connect_string)
+    pytester.makepyfile("""
+        from kazoo.client import KazooClient
+
+        def test_writes(zookeeper):
+            client = KazooClient(zookeeper.connect_string)
+            client.start(60)
+            client.create("/written")
+    """)
+    pytester.run(*PYTEST).assert_outcomes(passed=1)
+    client.sync("/")
+    assert client.exists("/written") is None
+
+
 def test_the_lab_of_run_is_neither_shared_nor_replaced(pytester):
     pytester.makepyfile("""
         import os, pytest

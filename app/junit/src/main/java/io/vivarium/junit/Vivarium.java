@@ -31,6 +31,8 @@ public final class Vivarium implements BeforeEachCallback, AfterEachCallback {
         List.of("--", "/bin/sh", "-c", "printf '%s\\n' \"$VIV_LAB\"; read -r line; exit 0");
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
     private static final int REPORTED_REQUESTS = 50;
+    // Only "viv ensemble run" sets this variable, unlike VIV_LAB.
+    private static final String OUTER_LAB = System.getenv("VIV_RUN_LAB");
     private static final AtomicReference<String> USER_OF_OUTER_LAB = new AtomicReference<>();
 
     private final Integer servers; // It is null if the project's file or the default applies.
@@ -47,7 +49,7 @@ public final class Vivarium implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        if (System.getenv("VIV_LAB") != null && System.getenv("ZOOKEEPER_CONNECT") != null) {
+        if (OUTER_LAB != null) {
             useOuterLab(context.getUniqueId());
             return;
         }
@@ -199,7 +201,7 @@ public final class Vivarium implements BeforeEachCallback, AfterEachCallback {
                 "viv ensemble run has one lab, but each test needs its own. Select one test, "
                 + "or start the tests without viv ensemble run.");
         }
-        directories.put(Thread.currentThread(), System.getenv("VIV_LAB"));
+        directories.put(Thread.currentThread(), OUTER_LAB);
 
         int voters = 0;
         for (JsonElement server : parsedStatus().getAsJsonArray("servers")) {
