@@ -1,7 +1,5 @@
 #include "lesson/conditions.h"
 
-#include "base/characters.h"
-
 #include <algorithm>
 #include <array>
 
@@ -31,21 +29,41 @@ Sid majorityFor(const ElectionScene& scene) {
     return static_cast<int>(voters.size()) >= scene.needed() ? leader : 0;
 }
 
-// Returns true if the word occurs without being part of a longer one, unlike "active" in "inactive".
+// Returns true if the text has the word between spaces, brackets, commas or quotation marks. So "1" is in
+// neither "10" nor "-1", and "/a" is not in "/a/b". A name also matches the end of a path.
 bool containsWholeWord(std::string_view text, std::string_view word) {
-    const auto isBoundary = [text](std::size_t at) {
-        return at == 0 || at == text.size() || !isLetterOrDigit(text[at - 1]) || !isLetterOrDigit(text[at]);
+    const auto separates = [text](std::size_t at) {
+        return at >= text.size() ||
+               std::string_view(" \t\r\n[]{},\"").find(text[at]) != std::string_view::npos;
     };
-    for (std::size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1))
-        if (isBoundary(at) && isBoundary(at + word.size())) return true;
+    for (std::size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
+        const std::size_t end = at + word.size();
+        const bool starts = at == 0 || separates(at - 1) || separates(at) || text[at - 1] == '/';
+        const bool ends = separates(end) || separates(end - 1) || (text[end] == ':' && separates(end + 1));
+        if (starts && ends) return true;
+    }
     return false;
 }
 
+// Joins each "name = value" into one word, so that the value of another field cannot match.
+std::vector<std::string> withFieldsJoined(const std::vector<std::string>& words) {
+    std::vector<std::string> joined;
+    for (const std::string& word : words) {
+        const bool continues = !joined.empty() && (word == "=" || joined.back().ends_with(" ="));
+        if (continues)
+            joined.back() += " " + word;
+        else
+            joined.push_back(word);
+    }
+    return joined;
+}
+
 bool isTold(const Placeholders& given, const Situation& now) {
+    const std::vector<std::string> words = withFieldsJoined(given.words);
     const auto matches = [&](const TranscriptLine& line) {
         return !line.typed && line.client == given.client &&
                std::ranges::all_of(
-                   given.words, [&](const std::string& word) { return containsWholeWord(line.text, word); });
+                   words, [&](const std::string& word) { return containsWholeWord(line.text, word); });
     };
     return std::ranges::any_of(now.transcript, matches) || std::ranges::any_of(now.earlyTranscript, matches);
 }

@@ -347,7 +347,7 @@ void Player::finishTurn(const Turn& turn) {
     if (isReal) awaitStartedServers();
 
     for (; meetsNextGoal(); ++goalsMet_)
-        monitor_->beginGoal();
+        monitor_->beginGoal(turn.goals[goalsMet_].when);
     monitor_->endTurn();
 }
 

@@ -131,27 +131,40 @@ class Player::StepMonitor : public ensemble::Observer {
         return unmet(all, situation());
     }
 
-    // Returns true if the conditions of a goal are met after all the events received so far. They see all
-    // output and messages from the turn of the last beginGoal() on, or else from the first turn on.
+    // Returns true if the conditions of a goal are met after all the events received so far. They see the
+    // output and messages since the last beginGoal(), or else from the first turn on.
     bool meetsGoal(const std::vector<Condition>& all) {
         const std::lock_guard lock(mutex_);
         readAll();
-        if (!goalFrom_) goalFrom_ = earlyFrom_;
+        for (std::size_t index = std::max(goalRead_, earlyFrom_); index < transcript_.size(); ++index)
+            goalOutput_.push_back(transcript_[index]);
+        goalRead_ = transcript_.size();
         for (const Message& message : stepMessages_)
             addOnce(goalMessages_, message);
-        return unmet(all,
-                     {scene_, std::span(transcript_).subspan(*goalFrom_), situation().passed, goalMessages_})
-            .empty();
+        return unmet(all, {scene_, goalOutput_, situation().passed, goalMessages_}).empty();
     }
-    void beginGoal() {
+    // One action can meet several goals, but one response or message cannot. The next goal therefore keeps
+    // only those of this turn that the conditions in `met` are not about.
+    void beginGoal(const std::vector<Condition>& met) {
         const std::lock_guard lock(mutex_);
-        goalFrom_.reset();
+        const auto isUsedOutput = [&](const TranscriptLine& line) {
+            return std::ranges::any_of(met, [&](const Condition& each) {
+                return each.topic == Condition::Topic::Client && each.client == line.client;
+            });
+        };
+        goalOutput_.erase(goalOutput_.begin(),
+                          goalOutput_.begin() + std::ptrdiff_t(std::exchange(earlierGoalOutput_, 0)));
+        std::erase_if(goalOutput_, isUsedOutput);
+        std::erase_if(stepMessages_, [&](const Message& message) {
+            return std::ranges::count(met, message.name, &Condition::message) > 0;
+        });
         goalMessages_.clear();
     }
     // Output that arrives after this call counts for the next turn.
     void endTurn() {
         const std::lock_guard lock(mutex_);
         turnEnd_ = transcript_.size();
+        earlierGoalOutput_ = goalOutput_.size();
     }
 
     void beginStep(const Step& step) {
@@ -234,8 +247,10 @@ class Player::StepMonitor : public ensemble::Observer {
     std::size_t stepFrom_ = 0;       // The index in transcript_ at which this step starts.
     std::size_t earlyFrom_ = 0;      // The index in transcript_ at which Situation::earlyTranscript starts.
     std::size_t transcriptRead_ = 0; // The number of entries in transcript_ that have left the queue.
-    std::optional<std::size_t> turnEnd_;  // The size of transcript_ when the latest turn ended.
-    std::optional<std::size_t> goalFrom_; // The index in transcript_ from which output counts for a goal.
+    std::optional<std::size_t> turnEnd_;     // The size of transcript_ when the latest turn ended.
+    std::vector<TranscriptLine> goalOutput_; // The output that counts for the next goal.
+    std::size_t earlierGoalOutput_ = 0;      // The number of those lines that are from earlier turns.
+    std::size_t goalRead_ = 0;               // The size of transcript_ when goalOutput_ was last extended.
     Instant latest_{}, since_{}, messagesFrom_{};
     const std::vector<Condition>* until_ = nullptr;
     bool met_ = false, heldBefore_ = false, queuesOutput_ = false;

@@ -126,11 +126,15 @@ void ClassroomModel::attempt(zk::lesson::Lesson attempt, Servers servers) {
     const QString place = lessonLabel_;
     if (servers == Servers::Simulated) return teach(attempt, place);
 
-    // Real servers report their zxids, but not their values.
+    // Real servers report their zxids, but neither their znodes nor their values.
+    using zk::lesson::View;
+    const bool fitsOverview = attempt.seats.all().size() <= zk::lesson::kMaxOverviewServers;
     for (std::vector<zk::lesson::Step>* const steps : {&attempt.steps, &attempt.exercise.value().start})
-        for (zk::lesson::Step& step : *steps)
+        for (zk::lesson::Step& step : *steps) {
+            if (step.view == View::Clients) step.view = fitsOverview ? View::Overview : View::Votes;
             if (step.drawing.parts.erase(zk::lesson::Part::Values) > 0)
                 step.drawing.parts.insert(zk::lesson::Part::Zxids);
+        }
 
     zk::ensemble::LabOptions options;
     options.data = zk::ensemble::LabOptions::Data::Memory;

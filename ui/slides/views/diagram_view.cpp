@@ -163,7 +163,8 @@ bool DiagramView::offers(View view) const {
         return std::ranges::count(lesson_->lesson().steps, view, &zk::lesson::Step::view) > 0;
     if (view == View::Overview)
         return ensemble_ && ensemble_->scene().servers.size() <= zk::lesson::kMaxOverviewServers;
-    return view != View::Clients || lesson_;
+    return view != View::Clients ||
+           (lesson_ && ensemble_ && ensemble_->isSimulated()); // Only a simulation reports its znodes.
 }
 
 void DiagramView::setView(View view) {

@@ -156,6 +156,50 @@ steps:
     }
 }
 
+// The model is a one-time watch on each path. Each notification for /config meets one goal.
+TEST(Marking, CountsEachNotificationOnceAndOnlyForItsOwnPath) {
+    const std::vector<std::string> paths{"/config", "/config", "/config/db", "/config-old"};
+    const std::string text = R"(title: T
+steps:
+  - title: S
+    setup: [start all, "A@3: create /config", "A: create /config/db", "A: create /config-old", "B@3: ls /"]
+    allow: ["A: set /config 1", "A: set /config/db 1", "A: set /config-old 1",
+            "B: get -w /config", "B: get -w /config/db", "B: get -w /config-old"]
+    goals:
+      - {text: First, when: B receives NodeDataChanged /config}
+      - {text: Second, when: B receives NodeDataChanged /config}
+      - {text: Third, when: B receives NodeDataChanged /config}
+)";
+    for (unsigned seed = 1; seed <= 40; ++seed) {
+        std::mt19937 random(seed);
+        std::vector<std::string> lines;
+        bool isWatched = false;
+        std::size_t notifications = 0;
+        while (lines.size() < 12) {
+            const std::string& path = paths[random() % paths.size()];
+            const bool watches = random() % 2 == 0;
+            lines.push_back(watches ? "B: get -w " + path : "A: set " + path + " 1");
+            if (path == "/config" && std::exchange(isWatched, watches) && !watches) ++notifications;
+        }
+        EXPECT_EQ(mark(validExercise(text), lines, sim::openSimulation).value().goalsMet,
+                  std::min<std::size_t>(notifications, 3))
+            << testing::PrintToString(lines);
+    }
+}
+
+TEST(Marking, ComparesWholeValuesAndFields) {
+    const auto receives = [](const std::string& words, const std::string& output) {
+        const std::vector<TranscriptLine> transcript{{{}, "B", output, false}};
+        return parseCondition("B receives " + words, {}).value().holds({{}, transcript});
+    };
+    EXPECT_FALSE(receives("1", "-1") || receives("5", "0.5") || receives("ratio=1", "ratio=1.5"));
+    EXPECT_FALSE(receives("/config", "NodeDeleted /app/config"));
+    EXPECT_FALSE(receives("dataVersion = 1", "dataVersion = 0\ndataLength = 1"));
+    EXPECT_TRUE(receives("dataVersion = 1", "dataVersion = 1\ndataLength = 0"));
+    EXPECT_TRUE(receives("n-0000000001", "Created /lock/n-0000000001") && receives("[a, b]", "[a, b]"));
+    EXPECT_TRUE(receives("already exists /a", "Node already exists: /a"));
+}
+
 TEST(Marking, RejectsWhatTheExerciseDoesNotAllow) {
     for (const char* line : {"pause 3", "crash 2 3", "crash all", "isolate 2 3", "isolate all", "split 3",
                              "A: create /y", "A: cp -r / /copy", "create /x"})

@@ -252,6 +252,19 @@ TEST_F(ExerciseWindow, FitsASmallScreenAndAProjectorInChinese) {
     saveScreenshot("exercise-presented");
 }
 
+TEST_F(ExerciseWindow, DrawsNoZnodesForRealServersWhichDoNotReportThem) {
+    stage.labs = zk::local::makeStage();
+    const auto homework =
+        zk::lesson::read("title: H\nsteps:\n- title: H\n  setup: [start all, 'A: create /x']\n"
+                         "  show: clients\n  goals: [{text: G, when: 1 is CRASHED}]\n");
+    replace([&] { model.teach(homework.lesson, QStringLiteral("h.yaml")); });
+    EXPECT_EQ(view.view(), zk::lesson::View::Clients);
+
+    replace([&] { child<QPushButton>("exerciseReal").click(); });
+    EXPECT_EQ(view.view(), zk::lesson::View::Overview);
+    EXPECT_FALSE(view.offers(zk::lesson::View::Clients));
+}
+
 TEST_F(ExerciseWindow, IsRepeatedOnRealServers) {
     stage.labs = zk::local::makeStage();
     begin(2);
