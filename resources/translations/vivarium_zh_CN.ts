@@ -22085,6 +22085,10 @@ This lab runs in another process.</source>
         <source>Right-click the diagram for the actions on servers and links.</source>
         <translation>右键单击示意图，可对服务器和链路执行操作。</translation>
     </message>
+    <message>
+        <source>To check the goals without an action, press W.</source>
+        <translation>要在不执行操作的情况下检查目标，请按 W。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ExportJob</name>

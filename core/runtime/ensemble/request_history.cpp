@@ -1,6 +1,8 @@
 #include "ensemble/request_history.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <utility>
 
 namespace zk::ensemble {
 
@@ -53,6 +55,12 @@ void RequestHistory::add(RequestRecord& record) {
     if (record.type == Type::Expired) end(client, State::Expired);
     if (record.op == jute::OpCode::CloseSession && record.result == jute::ErrorCode::Ok && !hasRecordedEnd)
         end(client, State::Closed);
+
+    // The console polls, so its reads would in time displace all records of an idle application.
+    if (client.isConsole() && record.isOperation() && !changesZnodes(record.op)) {
+        const std::int64_t added = log_.read({.position = INT64_MAX}).next.position;
+        if (std::cmp_greater_equal(added, kRequestLogRecords / 2)) return;
+    }
 
     record.client = client.number;
     log_.add(record);

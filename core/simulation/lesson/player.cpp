@@ -263,6 +263,14 @@ void Player::awaitStartedServers() {
 
 // --- Steps ---
 
+// Counts each further goal that holds now in `goalsMet`. Returns true if there was one.
+static bool awardGoals(const Turn& turn, auto& monitor, std::size_t& goalsMet) {
+    const std::size_t before = goalsMet;
+    for (; goalsMet < turn.goals.size() && monitor.meetsGoal(turn.goals[goalsMet].when); ++goalsMet)
+        monitor.beginGoal(turn.goals[goalsMet].when);
+    return goalsMet > before;
+}
+
 StepResult Player::play(const Step& step) {
     // Advances time first, so that this step's actions do not share an instant with the end of the previous
     // step.
@@ -274,6 +282,10 @@ StepResult Player::play(const Step& step) {
     played.from = now();
     const bool ofProtocol = followsProtocol(step.until);
     monitor_->beginStep(step);
+
+    // Real servers have kept running since the last turn, and may have met goals that this action will undo.
+    const bool metGoalsMeanwhile =
+        step.turn && on_.ensemble->timeline() == nullptr && awardGoals(*step.turn, *monitor_, goalsMet_);
 
     bool startedServers = false; // True if the previous action did.
     for (const Action& action : step.actions) {
@@ -295,7 +307,7 @@ StepResult Player::play(const Step& step) {
     }
 
     if (step.turn)
-        finishTurn(*step.turn);
+        finishTurn(metGoalsMeanwhile ? Turn{step.turn->line, kActionTime, step.turn->goals} : *step.turn);
     else if (!played.problem)
         played.problem = errorMessage(await(step));
     played.goalsMet = goalsMet_;
@@ -346,8 +358,7 @@ void Player::finishTurn(const Turn& turn) {
     }
     if (isReal) awaitStartedServers();
 
-    for (; meetsNextGoal(); ++goalsMet_)
-        monitor_->beginGoal(turn.goals[goalsMet_].when);
+    awardGoals(turn, *monitor_, goalsMet_);
     monitor_->endTurn();
 }
 

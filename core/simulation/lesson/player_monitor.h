@@ -144,17 +144,20 @@ class Player::StepMonitor : public ensemble::Observer {
         return unmet(all, {scene_, goalOutput_, situation().passed, goalMessages_}).empty();
     }
     // One action can meet several goals, but one response or message cannot. The next goal therefore keeps
-    // only those of this turn that the conditions in `met` are not about.
+    // only those of this turn that the conditions in `met` have not needed.
     void beginGoal(const std::vector<Condition>& met) {
         const std::lock_guard lock(mutex_);
-        const auto isUsedOutput = [&](const TranscriptLine& line) {
-            return std::ranges::any_of(met, [&](const Condition& each) {
-                return each.topic == Condition::Topic::Client && each.client == line.client;
-            });
-        };
-        goalOutput_.erase(goalOutput_.begin(),
-                          goalOutput_.begin() + std::ptrdiff_t(std::exchange(earlierGoalOutput_, 0)));
-        std::erase_if(goalOutput_, isUsedOutput);
+        std::vector<TranscriptLine> kept;
+        for (std::size_t index = std::exchange(earlierGoalOutput_, 0); index < goalOutput_.size(); ++index) {
+            const Situation before{scene_, std::span(goalOutput_).first(index)};
+            const auto needs = [&](const Condition& each) {
+                return each.topic == Condition::Topic::Client && each.client == goalOutput_[index].client &&
+                       !each.holds(before);
+            };
+            if (std::ranges::none_of(met, needs)) kept.push_back(goalOutput_[index]);
+        }
+        goalOutput_ = std::move(kept);
+
         std::erase_if(stepMessages_, [&](const Message& message) {
             return std::ranges::count(met, message.name, &Condition::message) > 0;
         });

@@ -126,10 +126,9 @@ void ExerciseBar::makeMoreMenu() {
 
 void ExerciseBar::addShortcuts(QWidget& page) {
     const CommandSet set{*this, MenuSection::ViewPages, CommandContext::Visible, tr("Exercise")};
-    set.add("exercise.undo", tr("Undo the last action"), nullptr, "Backspace; Ctrl+Z",
-            [this] { undo_->click(); });
+    set.add("exercise.undo", tr("Undo the last action"), nullptr, "Backspace", [this] { undo_->click(); });
     set.add("exercise.hint", tr("Show a hint"), nullptr, "H", [this] { hint_->click(); });
-    set.add("exercise.save", save_->text(), "save", "Ctrl+S", [this] { save_->click(); });
+    set.add("exercise.save", save_->text(), "save", "S", [this] { save_->click(); });
     set.add("exercise.wait", wait_->text(), nullptr, "W", [this] { wait_->click(); });
 
     constexpr int kDigitKeys = 9;
@@ -202,8 +201,9 @@ bool ExerciseBar::isHomework() const {
 
 QString ExerciseBar::statusText() const {
     if (attempt_->isSolved()) return {};
-    if (attempt_->isBusy() && model_.attemptServers() == ClassroomModel::Servers::Real)
-        return tr("Waiting for the real servers…");
+    if (model_.attemptServers() == ClassroomModel::Servers::Real)
+        return attempt_->isBusy() ? tr("Waiting for the real servers…")
+                                  : tr("To check the goals without an action, press W.");
 
     const zk::lesson::Exercise& exercise = attempt_->lesson().exercise.value();
     const bool crashes = zk::lesson::allows(exercise, "crash"),
@@ -350,6 +350,11 @@ bool ExerciseBar::eventFilter(QObject* /*watched*/, QEvent* event) {
         return true;
     }
     case QEvent::KeyPress: {
+        if (static_cast<QKeyEvent*>(event)->matches(QKeySequence::Undo)) {
+            undo_->click();
+            return true;
+        }
+
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key != Qt::Key_Return && key != Qt::Key_Enter) return false;
         if (attempt_->isSolved()) finish();

@@ -3,14 +3,29 @@
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
 
+#include <QTimer>
+
 #include <algorithm>
+#include <chrono>
+#include <cstdint>
 
 namespace viv {
 
 void LabFaults::setEnsemble(LiveEnsemble* ensemble) {
     if (ensemble_) ensemble_->disconnect(this);
     ensemble_ = ensemble;
-    if (ensemble != nullptr) connect(ensemble, &LiveEnsemble::viewChanged, this, &LabFaults::onViewChanged);
+    if (ensemble != nullptr) {
+        connect(ensemble, &LiveEnsemble::viewChanged, this, &LabFaults::onViewChanged);
+
+        // A read moves the servers' records into the lab's history, before the console's polls displace them.
+        auto* const collector = new QTimer(ensemble);
+        connect(collector, &QTimer::timeout, this, [this] {
+            if (isAvailable())
+                ensemble_->faultInjector()->requests({.position = INT64_MAX}, [](const auto&) {});
+        });
+        collector->start(std::chrono::seconds(15));
+    }
+
     if (isAvailable())
         for (const zk::SessionId session : marked_)
             ensemble_->faultInjector()->markConsoleSession(session);

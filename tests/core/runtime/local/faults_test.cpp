@@ -421,6 +421,22 @@ TEST(RequestHistory, ReportsAnExpiryOnceAndForgetsOldClientsWithoutReusingTheirN
     EXPECT_EQ(history.read({}).page.records.back().type, ensemble::RequestRecord::Type::Gap);
 }
 
+TEST(RequestHistory, TheConsolesPollsDoNotDisplaceAnIdleApplication) {
+    ensemble::RequestHistory history;
+    history.markConsoleSession(2);
+    std::map<Sid, ensemble::ServerSessions> servers;
+    std::vector<ensemble::RequestRecord>& records = servers[1].requests.records;
+    records.push_back({.session = 1, .op = jute::OpCode::Create});
+    records.insert(records.end(), 3 * ensemble::kRequestLogRecords,
+                   {.session = 2, .op = jute::OpCode::Exists});
+    records.push_back({.session = 2, .op = jute::OpCode::Delete});
+    history.update(servers, {}, [](SessionId) { return false; });
+
+    const ensemble::RequestPage page = history.read({}).page;
+    EXPECT_EQ(page.records.front().op, jute::OpCode::Create);
+    EXPECT_EQ(page.records.back().op, jute::OpCode::Delete);
+}
+
 TEST_F(LabFaultsTest, AServerThatNeverRespondsCausesATimeout) {
     struct SilentServer : ensemble::ServerFaults {
         void setFaults(ensemble::FaultPlan, ensemble::ReportSink, std::function<void()>) override {}

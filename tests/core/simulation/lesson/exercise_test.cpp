@@ -187,6 +187,34 @@ steps:
     }
 }
 
+TEST(Marking, LeavesAClientsLaterOutputForTheNextGoal) {
+    const std::string text = R"(title: T
+steps:
+  - title: S
+    setup: [start all, "A@3: create /x", "A: get -w /x"]
+    allow: ["A: set -s /x 1"]
+    goals:
+      - {text: First, when: A receives NodeDataChanged}
+      - {text: Second, when: A receives dataVersion = 1}
+)";
+    EXPECT_EQ(markOf({"A: set -s /x 1"}, text), "2 1");
+}
+
+TEST(Marking, AwardsAGoalThatRealServersHaveMetBetweenTwoActions) {
+    Lesson attempt = validExercise("title: T\nsteps:\n- title: S\n  setup: start all\n"
+                                   "  goals: [{text: G, when: 1 is CRASHED}]\n");
+    const auto opened = local::openReal(attempt.simulation());
+    Player player(attempt.seats, attempt.seed, *opened);
+    player.play(attempt.steps.back());
+
+    Step meanwhile;
+    meanwhile.actions = {parseAction("crash 1", attempt.seats).value()};
+    meanwhile.until = attempt.exercise.value().goals.front().when;
+    player.play(meanwhile);
+    ASSERT_TRUE(addTurn(attempt, "start 1"));
+    EXPECT_EQ(player.play(attempt.steps.back()).goalsMet, 1U);
+}
+
 TEST(Marking, ComparesWholeValuesAndFields) {
     const auto receives = [](const std::string& words, const std::string& output) {
         const std::vector<TranscriptLine> transcript{{{}, "B", output, false}};

@@ -99,7 +99,7 @@ TEST(SubtreeReplacement, NeitherUnmasksNorAltersASecretFromOutside) {
     const std::string stored = "host=a\ndb.password=\"hunter2\"\ntoken=abc\n";
     const std::tuple<const char*, const char*, std::string, bool> cases[] = {
         {"db\\.", "sql.", "host=a\nsql.password=\"hunter2\"\ntoken=abc\n", false},
-        {"password", "pw", stored, true},
+        {"password", "word", stored, true},
         {"token=a", "token=", stored, true},
         {"\\n\\z", "x", stored, true},
         {"^host(?=(?s:.*)token=(\\w+))", "$1", stored, true},

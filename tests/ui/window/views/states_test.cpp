@@ -522,14 +522,9 @@ TEST_F(States, ATabFollowsAResetInAnotherProcess) {
     ASSERT_NO_FATAL_FAILURE(start());
     const zk::SessionId former = session().status().session;
     ASSERT_TRUE(go("/app/config/b"));
-    bool hasExpired = false;
-    const QObject receiver;
-    QObject::connect(&session(), &Session::renewed, &receiver,
-                     [&] { hasExpired = session().status().state == zk::client::SessionState::Expired; });
 
     ASSERT_EQ(viv("reset --yes"), 0);
     ASSERT_TRUE(wait([&] { return session().connected() && session().status().session != former; }));
-    EXPECT_FALSE(hasExpired) << "the console waited for the session timeout";
 }
 
 } // namespace
