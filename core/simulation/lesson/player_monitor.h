@@ -144,19 +144,18 @@ class Player::StepMonitor : public ensemble::Observer {
         return unmet(all, {scene_, goalOutput_, situation().passed, goalMessages_}).empty();
     }
     // One action can meet several goals, but one response or message cannot. The next goal therefore keeps
-    // only those of this turn that the conditions in `met` have not needed.
+    // only those of this turn that do not match the conditions in `met`.
     void beginGoal(const std::vector<Condition>& met) {
         const std::lock_guard lock(mutex_);
-        std::vector<TranscriptLine> kept;
-        for (std::size_t index = std::exchange(earlierGoalOutput_, 0); index < goalOutput_.size(); ++index) {
-            const Situation before{scene_, std::span(goalOutput_).first(index)};
-            const auto needs = [&](const Condition& each) {
-                return each.topic == Condition::Topic::Client && each.client == goalOutput_[index].client &&
-                       !each.holds(before);
-            };
-            if (std::ranges::none_of(met, needs)) kept.push_back(goalOutput_[index]);
-        }
-        goalOutput_ = std::move(kept);
+        const auto hasMetGoal = [&](const TranscriptLine& line) {
+            return std::ranges::any_of(met, [&](const Condition& each) {
+                return each.topic == Condition::Topic::Client && each.client == line.client &&
+                       each.holds({scene_, std::span(&line, 1)});
+            });
+        };
+        const auto earlier = std::ptrdiff_t(std::exchange(earlierGoalOutput_, 0));
+        goalOutput_.erase(goalOutput_.begin(), goalOutput_.begin() + earlier);
+        std::erase_if(goalOutput_, hasMetGoal);
 
         std::erase_if(stepMessages_, [&](const Message& message) {
             return std::ranges::count(met, message.name, &Condition::message) > 0;
