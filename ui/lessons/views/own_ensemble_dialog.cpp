@@ -50,9 +50,10 @@ OwnEnsembleDialog::OwnEnsembleDialog(zk::health::PollLocalServer poll, QWidget* 
 
     goals_->setAccessibleName(tr("Goals"));
     goals_->setSpacing(3);
-    goals_->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
     for (std::size_t goal = 0; goal < OwnEnsemble::kGoalCount; ++goal)
         (new QListWidgetItem(fromCore(OwnEnsemble::goalText(goal)), goals_))->setFlags(Qt::ItemIsEnabled);
+    goals_->ensurePolished(); // The style sheet changes the height of a row.
+    goals_->setMinimumHeight((goals_->count() + 1) * (goals_->sizeHintForRow(0) + 2 * goals_->spacing()));
     setTabOrder(servers_.back(), goals_);
     column->addWidget(goals_);
 
