@@ -141,6 +141,27 @@ class Lint(unittest.TestCase):
                     self.assertFinds(f"invalid case style for function '{function}'")
             self.write(name, clean.get(name, ""))
 
+    def test_only_the_files_that_differ_from_a_commit_are_read(self):
+        self.write("core/b.cpp", "int in_base();\n")
+        self.git("add", ".")
+        self.git("-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qm", "base")
+        self.assertEqual(self.lint("--since", "HEAD")[0], 0)
+        self.assertIn("in_base", self.lint("--since", "0" * 40)[1])
+
+        for name in ("core/a.cpp", "core/a.h", "core/alone.h"):
+            with self.subTest(name):
+                self.write(name, "int is_new();\n")
+                status, told = self.lint("--since", "HEAD")
+                self.assertEqual(status, 1, told)
+                self.assertIn(f"{name}:1:", told)
+                self.assertNotIn("in_base", told)
+            self.git("checkout", ".")
+            self.git("clean", "-fq", "core")
+
+        self.assertFinds("in_base")
+        self.write(".clang-tidy", (ROOT / ".clang-tidy").read_text() + "# Changed.\n")
+        self.assertIn("in_base", self.lint("--since", "HEAD")[1])
+
     def test_python(self):
         self.write("fine.py", "import os\n")
         self.assertFinds("fine.py:1:1: F401")
@@ -185,6 +206,7 @@ class Lint(unittest.TestCase):
 
     def test_ci_fails_with_them_and_runs_the_tests_all_the_same(self):
         shutil.copy(ROOT / ".ci/run", self.root / ".ci/run")
+        self.write(".ci/lint-base", "# An unknown commit.\n0000000\n")
         self.write("tests/phases.sh", (ROOT / "tests/phases.sh").read_text())
         for name in ("installers/setup", "test", ".ci/includes"):
             self.write(name, f"#!/usr/bin/env bash\necho this was {name} \"$@\"\n")
