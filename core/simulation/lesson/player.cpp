@@ -263,14 +263,6 @@ void Player::awaitStartedServers() {
 
 // --- Steps ---
 
-// Counts each further goal that holds now in `goalsMet`. Returns true if there was one.
-static bool awardGoals(const Turn& turn, auto& monitor, std::size_t& goalsMet) {
-    const std::size_t before = goalsMet;
-    for (; goalsMet < turn.goals.size() && monitor.meetsGoal(turn.goals[goalsMet].when); ++goalsMet)
-        monitor.beginGoal(turn.goals[goalsMet].when);
-    return goalsMet > before;
-}
-
 StepResult Player::play(const Step& step) {
     // Advances time first, so that this step's actions do not share an instant with the end of the previous
     // step.
@@ -285,7 +277,7 @@ StepResult Player::play(const Step& step) {
 
     // Real servers have kept running since the last turn, and may have met goals that this action will undo.
     const bool metGoalsMeanwhile =
-        step.turn && on_.ensemble->timeline() == nullptr && awardGoals(*step.turn, *monitor_, goalsMet_);
+        step.turn && on_.ensemble->timeline() == nullptr && awardGoals(step.turn->goals);
 
     bool startedServers = false; // True if the previous action did.
     for (const Action& action : step.actions) {
@@ -342,23 +334,38 @@ Result<void> Player::await(const Step& step) {
     return makeError(Core::tr("Timed out after %1 s. Unmet conditions: %2.", waited, open));
 }
 
+// --- Goals ---
+
+bool Player::meetsNextGoal(const std::vector<Goal>& goals) {
+    return goalsMet_ < goals.size() && monitor_->meetsGoal(goals[goalsMet_].when);
+}
+
+bool Player::hasSettledGoal(const std::vector<Goal>& goals) {
+    if (!meetsNextGoal(goals)) goalUnmetAt_ = now();
+    return now() - goalUnmetAt_ > kActionTime;
+}
+
+// Counts each further goal that holds now. Returns true if there was one.
+bool Player::awardGoals(const std::vector<Goal>& goals) {
+    const std::size_t before = goalsMet_;
+    for (; meetsNextGoal(goals); ++goalsMet_)
+        monitor_->beginGoal(goals[goalsMet_].when);
+    goalUnmetAt_ = now();
+    return goalsMet_ > before;
+}
+
 // Goals are checked only at the end of a turn, so that a brief state, such as an election, does not count.
 void Player::finishTurn(const Turn& turn) {
     const bool isReal = on_.ensemble->timeline() == nullptr;
-    const auto meetsNextGoal = [&] {
-        return goalsMet_ < turn.goals.size() && monitor_->meetsGoal(turn.goals[goalsMet_].when);
-    };
-
-    // A wait on real servers ends early once the next goal has held for a while.
     const Instant end = now() + turn.length;
-    for (Instant unmetAt = now(); now() < end && !monitor_->cancelled;) {
+    goalUnmetAt_ = now();
+    while (now() < end && !monitor_->cancelled) {
         advanceUntil(end, kTurnTimeSlice, now());
-        if (!isReal || !meetsNextGoal()) unmetAt = now();
-        if (now() - unmetAt > kActionTime) break;
+        if (isReal && hasSettledGoal(turn.goals)) break;
     }
     if (isReal) awaitStartedServers();
 
-    awardGoals(turn, *monitor_, goalsMet_);
+    awardGoals(turn.goals);
     monitor_->endTurn();
 }
 

@@ -49,6 +49,9 @@ class Player {
     // Fails unless all conditions are met, with an error that lists the unmet ones. Conditions on
     // clients apply to their output in the whole lesson.
     Result<void> check(const std::vector<Condition>& conditions);
+    // Returns true if the next goal has held at each call for longer than kActionTime. Real servers keep
+    // running between turns, so poll this then, and play a wait to award the goal. It does not block.
+    bool hasSettledGoal(const std::vector<Goal>& goals);
     // Cancels the step in progress, which soon returns with an error. May be called from any thread.
     void cancel();
 
@@ -67,6 +70,8 @@ class Player {
     Client& connect(const Action::ByClient& action);
     void awaitStartedServers();
     Result<void> await(const Step& step);
+    bool meetsNextGoal(const std::vector<Goal>& goals);
+    bool awardGoals(const std::vector<Goal>& goals);
     void finishTurn(const Turn& turn);
 
     const std::uint64_t seed_;
@@ -78,6 +83,7 @@ class Player {
     Znodes znodes_;                         // This is the latest sample.
     std::vector<ZnodeChange> znodeChanges_; // play() has not returned these changes yet.
     std::size_t goalsMet_ = 0;              // See StepResult::goalsMet.
+    Instant goalUnmetAt_{};                 // The latest time at which the next goal did not hold.
     bool hasPlayed_ = false;                // At least one step has run.
     bool precise_ = false;                  // This is Step::precise of the latest step.
     bool awaitsResponse_ = true;            // The current client action waits for its response.

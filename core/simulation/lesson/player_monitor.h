@@ -136,7 +136,8 @@ class Player::StepMonitor : public ensemble::Observer {
     bool meetsGoal(const std::vector<Condition>& all) {
         const std::lock_guard lock(mutex_);
         readAll();
-        for (std::size_t index = std::max(goalRead_, earlyFrom_); index < transcript_.size(); ++index)
+        const std::size_t first = std::max(goalRead_, turnEnd_.value_or(earlyFrom_));
+        for (std::size_t index = first; index < transcript_.size(); ++index)
             goalOutput_.push_back(transcript_[index]);
         goalRead_ = transcript_.size();
         for (const Message& message : stepMessages_)

@@ -201,9 +201,8 @@ bool ExerciseBar::isHomework() const {
 
 QString ExerciseBar::statusText() const {
     if (attempt_->isSolved()) return {};
-    if (model_.attemptServers() == ClassroomModel::Servers::Real)
-        return attempt_->isBusy() ? tr("Waiting for the real servers…")
-                                  : tr("To check the goals without an action, press W.");
+    if (model_.attemptServers() == ClassroomModel::Servers::Real && attempt_->isBusy())
+        return tr("Waiting for the real servers…");
 
     const zk::lesson::Exercise& exercise = attempt_->lesson().exercise.value();
     const bool crashes = zk::lesson::allows(exercise, "crash"),
@@ -284,6 +283,11 @@ void ExerciseBar::startAgain(ClassroomModel::Servers servers) {
 void ExerciseBar::undo() {
     zk::lesson::Lesson shorter = attempt_->lesson();
     if (!zk::lesson::linesOf(shorter).empty()) {
+        // Real servers would repeat a wait by themselves.
+        const bool isReal = model_.attemptServers() == ClassroomModel::Servers::Real;
+        while (isReal && shorter.steps.back().actions.empty() && zk::lesson::linesOf(shorter).size() > 1)
+            shorter.steps.pop_back();
+
         shorter.steps.pop_back();
         model_.attempt(std::move(shorter), model_.attemptServers());
     } else if (const auto abandoned = std::exchange(abandoned_, std::nullopt)) {

@@ -5,6 +5,7 @@
 #include "ui/bridge/background_task.h"
 
 #include <QPointer>
+#include <QTimer>
 
 #include <algorithm>
 #include <chrono>
@@ -20,7 +21,8 @@ using zk::lesson::TranscriptLine;
 
 namespace {
 constexpr std::size_t kMaxDeferredMoves = 32;
-}
+constexpr std::chrono::milliseconds kGoalCheckInterval{100};
+} // namespace
 
 LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::ensemble::Stage::Opened on,
                                std::size_t from)
@@ -39,8 +41,12 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
         ensemble_.playback().play();
     });
     connect(&ensemble_.playback(), &Playback::moved, this, &LessonPlayback::follow);
-    if (ensemble_.isLive())
+    if (ensemble_.isLive()) {
         connect(&ensemble_.recording(), &Recording::changed, this, &LessonPlayback::showPresent);
+        auto* const goalCheck = new QTimer(this);
+        connect(goalCheck, &QTimer::timeout, this, &LessonPlayback::checkGoalBetweenTurns);
+        goalCheck->start(kGoalCheckInterval);
+    }
     enter(0);
 }
 
@@ -287,6 +293,12 @@ void LessonPlayback::continueAttempt() {
         showEnd(played_.size() - 1);
     if (!isLast()) return enter(step_ + 1);
     Q_EMIT changed();
+}
+
+// The wait becomes part of the attempt, so that playing the attempt again waits for the same goal.
+void LessonPlayback::checkGoalBetweenTurns() {
+    if (stepRunning_ || isSuspended()) return;
+    if (player_->hasSettledGoal(lesson_.exercise.value().goals)) (void)act(std::string(zk::lesson::kWait));
 }
 
 bool LessonPlayback::hasMetAllGoals() const {

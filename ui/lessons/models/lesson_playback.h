@@ -124,6 +124,7 @@ class LessonPlayback : public QObject {
     void enter(std::size_t step);
     void receiveStepResult(zk::lesson::StepResult played);
     void continueAttempt();
+    void checkGoalBetweenTurns();
     bool hasMetAllGoals() const;
     void showPresent();
     void play();

@@ -265,6 +265,23 @@ TEST_F(ExerciseWindow, DrawsNoZnodesForRealServersWhichDoNotReportThem) {
     EXPECT_FALSE(view.offers(zk::lesson::View::Clients));
 }
 
+TEST_F(ExerciseWindow, AwardsAGoalOnRealServersWithoutAnotherAction) {
+    stage.labs = zk::local::makeStage();
+    const auto homework = zk::lesson::read("title: H\nsteps:\n- title: H\n  setup: [start all]\n"
+                                           "  goals: [{text: G, when: 1 is LOOKING}]\n");
+    replace([&] { model.teach(homework.lesson, QStringLiteral("h.yaml")); });
+    replace([&] { child<QPushButton>("exerciseReal").click(); });
+
+    ASSERT_TRUE(lesson().act("split 1"));
+    settle();
+    EXPECT_EQ(checkMarks(), 0U) << "Server 1 notices the partition only after a timeout.";
+    ASSERT_TRUE(wait([&] { return checkMarks() == 1; }));
+    EXPECT_EQ(lines(), (std::vector<std::string>{"split 1", "wait"}));
+
+    replace([&] { child<QPushButton>("exerciseUndo").click(); });
+    EXPECT_TRUE(lines().empty() && checkMarks() == 0);
+}
+
 TEST_F(ExerciseWindow, IsRepeatedOnRealServers) {
     stage.labs = zk::local::makeStage();
     begin(2);
