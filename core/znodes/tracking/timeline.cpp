@@ -122,12 +122,19 @@ Observations Timeline::seenResultsOf(const plan::Steps& steps) const {
 // --- Limits ---
 // Each step takes time linear in the number of changes, so it leaves room for many further ones.
 
+bool Timeline::needsTrimming(std::int64_t nowMs) const {
+    return hasExpiredChanges(nowMs) || hasBusyZnode() || exceeds(4);
+}
+
+bool Timeline::hasExpiredChanges(std::int64_t nowMs) const {
+    const std::int64_t dueMs = nowMs - millisecondsOf(kMaxAge + std::chrono::hours(1));
+    return !changes_.empty() && changes_.front()->atMs < dueMs;
+}
+
 bool Timeline::trim(std::int64_t nowMs) {
     const std::size_t before = changes_.size();
-    const std::int64_t expiredMs = nowMs - millisecondsOf(kMaxAge);
-    if (!changes_.empty() && changes_.front()->atMs < expiredMs - millisecondsOf(std::chrono::hours(1)))
-        dropUntil(expiredMs);
-    if (mostPerZnode_ >= 2 * kChangesPerZnode) mergeOldest(kChangesPerZnode);
+    if (hasExpiredChanges(nowMs)) dropUntil(nowMs - millisecondsOf(kMaxAge));
+    if (hasBusyZnode()) mergeOldest(kChangesPerZnode);
     if (!exceeds(4)) return changes_.size() != before;
 
     dropShortLived();

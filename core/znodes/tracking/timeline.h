@@ -1,5 +1,5 @@
 // A Timeline holds the current znodes of one tracked subtree, and the changes that have led to them. It
-// performs no I/O. Use each object on one thread at a time.
+// performs no I/O. Several threads may read an object while none modifies it.
 #pragma once
 
 #include "tracking/observation.h"
@@ -34,6 +34,8 @@ class Timeline {
     // other changes, it first drops the intermediate versions of busy znodes and the znodes that existed for
     // less than kShortLife, and only then the oldest changes.
     bool trim(std::int64_t nowMs);
+    // Returns true if trim() has work to do. That work grows with the whole timeline.
+    bool needsTrimming(std::int64_t nowMs) const;
 
     const Coverage& coverage() const { return coverage_; }
     const Znodes& znodes() const { return znodes_; }
@@ -62,6 +64,8 @@ class Timeline {
   private:
     void markSeen(const std::string& path, std::int64_t untilMs);
     void count(const SharedChange& change, const Znode& znode);
+    bool hasExpiredChanges(std::int64_t nowMs) const;
+    bool hasBusyZnode() const { return mostPerZnode_ >= 2 * kChangesPerZnode; }
     bool exceeds(std::size_t quarters) const;
     void mergeOldest(std::size_t kept);
     void dropShortLived();

@@ -181,15 +181,20 @@ void flood(zk::client::Client& client, std::minstd_rand random, const std::share
     });
 }
 
-void measureFlood(Console& console, int seconds, std::vector<Figure>& figures) {
+// The flood lasts until the changes have reached their limit, and have been trimmed.
+void measureFlood(Console& console, std::vector<Figure>& figures) {
     const auto stopped = std::make_shared<std::atomic<bool>>(false);
+    const TrackedSubtree& subtree = *Tracking::of(*console.session()).subtrees().front();
+    QEventLoop loop;
+    QObject::connect(&subtree, &TrackedSubtree::trimmed, &loop, &QEventLoop::quit);
+
     Heartbeat heartbeat;
     console.session()->use([stopped](zk::client::Client& client) { flood(client, {}, stopped); });
-    letPass(seconds * 1000);
+    loop.exec();
+    letPass(kSettledMs);
     *stopped = true;
 
-    const auto& changes = Tracking::of(*console.session()).subtrees().front()->timeline().changes();
-    figures.push_back({"flood: changes kept", double(changes.size()), 0, ""});
+    figures.push_back({"flood: changes kept", double(subtree.timeline().changes().size()), 0, ""});
     figures.push_back({"flood: longest freeze", heartbeat.longestMs(), 100, "ms"});
     figures.push_back({"flood: processor time of a freeze", heartbeat.longestWorkMs(), 100, "ms"});
 }
@@ -237,7 +242,7 @@ std::vector<Figure> run(int seconds) {
                        zk::host::residentMegabytes(int(QCoreApplication::applicationPid())).value_or(0), 150,
                        "MB"});
     measureTracking(window.console, folder, seconds, figures);
-    measureFlood(window.console, seconds, figures);
+    measureFlood(window.console, figures);
     return figures;
 }
 

@@ -1,5 +1,7 @@
 // A TrackedSubtree connects the timeline of one subtree with its tracker, which runs on the session's thread,
 // and with its store, which is used on the history folder's thread. GUI thread only.
+//
+// Work that grows with the timeline runs in the background, so the timeline is copied on write.
 #pragma once
 
 #include "tracking/timeline_store.h"
@@ -21,6 +23,8 @@ class TrackedSubtree : public QObject {
     static constexpr int kPauseMs = 200, kBytesPerSecond = 4 << 20;
     // A store that has failed, or that another console has locked, is tried again after this long.
     static constexpr int kStoreRetryMs = 15'000;
+    // The GUI thread processes at most this many observations, znodes or changes at once.
+    static constexpr std::size_t kInlineItems = 2000;
 
     // What is known about a subtree when tracking begins or resumes.
     struct Contents {
@@ -32,9 +36,11 @@ class TrackedSubtree : public QObject {
     };
     // `folder` may be null if there is no store.
     TrackedSubtree(Contents contents, HistoryFolder* folder, QObject* parent);
+    ~TrackedSubtree() override;
 
-    const std::string& root() const { return timeline_.coverage().root; }
-    const tracking::Timeline& timeline() const { return timeline_; }
+    const std::string& root() const { return root_; }
+    // The reference is valid until markSeen() is called or the event loop runs.
+    const tracking::Timeline& timeline() const { return *timeline_; }
     const tracking::Tracker::Status& status() const { return status_; }
     // Returns true until the first versions of a new subtree have been read.
     bool isNew() const { return isNew_; }
@@ -73,12 +79,19 @@ class TrackedSubtree : public QObject {
   private:
     using Saved = zk::Result<tracking::TimelineStore::Saved>;
 
-    void receive(const tracking::Tracker::Update& update);
-    void proceedAfter(int pauseMs);
+    bool isShared() const;
+    void modify(std::size_t items, std::function<void(tracking::Timeline&)> change,
+                std::function<void()> then);
+    void receive(tracking::Tracker::Update update);
+    void trim();
+    void proceed();
     void append(tracking::Observations observations, std::function<void()> then);
     void takeResult(const Saved& saved);
 
-    tracking::Timeline timeline_;
+    const std::string root_;
+    std::shared_ptr<tracking::Timeline> timeline_;
+    // It is set while a copy is modified in the background, and collects the marks that the copy lacks.
+    std::optional<tracking::Observations> seenMeanwhile_;
     std::shared_ptr<tracking::TimelineStore> store_;
     QPointer<HistoryFolder> folder_;
     bool isNew_, lacksKey_ = false;

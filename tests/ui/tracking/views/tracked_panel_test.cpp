@@ -116,8 +116,8 @@ TEST_F(TrackingWindow, TheUsersOwnSaveIsRecordedAsSeen) {
     ASSERT_TRUE(go(path));
     editor().takeText("4");
     page().save();
-    const tracking::Timeline& timeline = tracked().find(path)->timeline();
-    EXPECT_TRUE(wait([&] { return timeline.changes().size() == 1 && timeline.unseen() == 0; }));
+    const TrackedSubtree& subtree = *tracked().find(path);
+    EXPECT_TRUE(wait([&] { return subtree.timeline().changes().size() == 1 && tracked().unseen() == 0; }));
 }
 
 TEST_F(TrackingWindow, TheUsersOwnChangeOfAnAclIsRecorded) {
@@ -188,6 +188,52 @@ TEST_F(TrackingWindow, ChangesWhileClosedAreListedAndTheSubtreeIsRestored) {
     EXPECT_EQ(bytesOf("/config/payment/limits.json"), "{}");
     EXPECT_EQ(bytesOf("/config/orders/retry.max"), "3");
     EXPECT_FALSE(exists("/config/orders/new"));
+}
+
+TEST_F(TrackingWindow, MarksThatAreMadeDuringALargeRoundAreKeptAndStored) {
+    constexpr std::size_t kCreated = 2 * TrackedSubtree::kInlineItems;
+    const std::string path = "/config/orders/retry.max";
+    track();
+    setByOther(path, "4");
+    ASSERT_TRUE(lists("● Changed /config/orders/retry.max 3 → 4\n"));
+
+    const std::int64_t changedAtMs = tracked().find(path)->timeline().latestMs();
+
+    closeConnection();
+    std::vector<zk::client::Op> creations;
+    for (std::size_t each = 0; each < kCreated; ++each)
+        creations.emplace_back(
+            zk::client::CreateOp{"/config/n" + std::to_string(each), "", zk::jute::openAcl()});
+    const auto created = std::make_shared<std::atomic<bool>>(false);
+    console->session()->use(
+        [=](zk::client::Client& client) { client.multi(creations, [created](auto) { *created = true; }); });
+    ASSERT_TRUE(wait([&] { return created->load(); }));
+    openConnection();
+
+    // The status shows the end of the comparison while its round is still being applied in the background.
+    TrackedSubtree* subtree = nullptr;
+    for (const QDeadlineTimer deadline(kPatienceMs);
+         subtree == nullptr || subtree->status().comparedAtMs == 0;) {
+        ASSERT_FALSE(deadline.hasExpired());
+        QCoreApplication::processEvents();
+        subtree = tracked().find(path);
+    }
+    subtree->markSeen({{path, nullptr, tracking::Source::Seen, changedAtMs}});
+
+    const auto isComplete = [&] {
+        subtree = tracked().find(path);
+        return subtree != nullptr && subtree->timeline().changes().size() == kCreated + 1;
+    };
+    ASSERT_TRUE(wait(isComplete));
+    EXPECT_EQ(tracked().unseen(), kCreated);
+    EXPECT_EQ(table().model()->rowCount(), int(kCreated + 1));
+    const std::int64_t recordedAtMs = subtree->timeline().latestMs();
+
+    closeConnection();
+    openConnection();
+    ASSERT_TRUE(wait(isComplete));
+    EXPECT_EQ(tracked().unseen(), kCreated);
+    EXPECT_EQ(subtree->timeline().latestMs(), recordedAtMs) << "The changes were not found a second time.";
 }
 
 TEST_F(TrackingWindow, ADeletedSubtreeIsRestoredFromTheRowOfItsRoot) {
