@@ -50,18 +50,27 @@ class LineAligner {
                 continue;
             }
 
-            const std::string note =
-                CompareText::tr("… %Ln identical lines", nullptr, int(omitted)).toStdString();
-            addRow({note, note}, false);
-            for (const WhichSide side : kBothSides) {
-                if (rows_ <= kMaxAlignedRows) texts_[side].numbers.back() = 0;
-                lastLine_[side] += int(omitted) - 1;
-            }
+            addNote(CompareText::tr("… %Ln identical lines", nullptr, int(omitted)), omitted);
             line += omitted - 1;
         }
     }
 
+    // Adds a row without a line number, which replaces this many lines of each text.
+    void addNote(const QString& note, std::size_t lines) {
+        const std::string text = note.toStdString();
+        addRow({text, text}, false);
+        for (const WhichSide side : kBothSides) {
+            if (rows_ <= kMaxAlignedRows) texts_[side].numbers.back() = 0;
+            lastLine_[side] += int(lines) - 1;
+        }
+    }
+
     void addChange(const Change& change) {
+        if (change.isCoarse)
+            addNote(CompareText::tr("The texts differ too much to compare them line by line, so identical "
+                                    "lines may be listed as changed."),
+                    0);
+
         for (std::size_t left = change.aFrom, right = change.bFrom; left < change.aTo || right < change.bTo;
              ++left, ++right)
             addRow({left < change.aTo ? lines_.left[left] : std::string_view(),

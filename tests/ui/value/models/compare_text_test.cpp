@@ -8,8 +8,22 @@
 
 #include <QLocale>
 
+#include <random>
+
 namespace viv {
 namespace {
+
+TEST(ComparedTexts, StateThatTheComparisonGaveUp) {
+    std::mt19937 random(1);
+    PerSide<std::string> texts{"left\n", "right\n"};
+    for (int line = 0; line < 140'000; ++line)
+        for (const WhichSide side : kBothSides)
+            texts[side] += random() % 2 == 0 ? "0\n" : "1\n";
+
+    const AlignedText aligned = alignLines(texts.left, texts.right).right;
+    EXPECT_TRUE(aligned.masked.starts_with("The texts differ too much")) << aligned.masked.substr(0, 80);
+    EXPECT_EQ(std::vector(aligned.numbers.begin(), aligned.numbers.begin() + 2), (std::vector{0, 1}));
+}
 
 TEST(ComparedTexts, AreAlignedFoldedAndBounded) {
     const std::string common = "1\n2\n3\n4\n5\n6\n7\n8\n";
