@@ -1,13 +1,17 @@
 #include "viv/shell/shell_session.h"
 
 #include "shell/print.h"
+#include "viv/common/terminal.h"
+#include "viv/shell/terminal_progress.h"
 #include "writes/resolving_client.h"
+
+#include <fmt/format.h>
 
 #include <atomic>
 #include <condition_variable>
 #include <csignal>
-#include <cstdio>
 #include <cstdlib>
+#include <iostream>
 #include <mutex>
 
 namespace zk::viv {
@@ -39,7 +43,7 @@ writes::Evidence evidenceFor(const shell::Command& command) {
     return competes ? writes::Evidence::Proof : writes::Evidence::MatchingState;
 }
 
-// Returns true for a command of many requests, which checks for Ctrl-C and reports its own progress.
+// Returns true for a command of many requests, which checks for Ctrl-C and reports what it has done.
 bool stopsByItself(const shell::Command& command) {
     const shell::Verb verb = command.spec->verb;
     return shell::isSubtreeCommand(verb) || verb == shell::Verb::DeleteAll || command.has("R");
@@ -145,7 +149,26 @@ void ShellSession::awaitServer(std::chrono::milliseconds most) {
                               [this] { return shared_->status.state != SessionState::Connecting; });
 }
 
-std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command& command, bool json) {
+// Returns null unless the command can take long, and standard error is a terminal.
+std::shared_ptr<TerminalProgress> ShellSession::progressOf(const shell::Command& command) {
+    if (!stopsByItself(command) || !terminals().err) return nullptr;
+
+    const auto first = std::make_shared<client::RequestNumber>();
+    connection_->use([first](client::Client& client) { *first = client.lastRequest(); });
+
+    const auto sent = std::make_shared<std::atomic<client::RequestNumber>>(0);
+    return std::make_shared<TerminalProgress>(std::cerr, [this, first, sent, since = Clock::now()] {
+        // While the session connects, ssh may be asking for a password.
+        if (status().state != SessionState::Connected) return std::string();
+
+        connection_->use([first, sent](client::Client& client) { *sent = client.lastRequest() - *first; });
+        return fmt::format("Working for {} s. Requests sent: {}. Press Ctrl-C to stop.",
+                           (Clock::now() - since) / std::chrono::seconds(1), sent->load());
+    });
+}
+
+std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command& command, bool json,
+                                                           const std::weak_ptr<TerminalProgress>& progress) {
     auto running = std::make_shared<Running>();
     // The command's callbacks can be stored in `running`, so they must not own it.
     const auto update = [shared = shared_, weak = std::weak_ptr(running)](const auto& change) {
@@ -163,11 +186,14 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
     environment.decode = decode_;
     environment.encode = encode_;
     environment.identities = identities_;
-    environment.confirm = confirm_;
-    if (confirm_) // Only a terminal can be asked.
-        environment.showProgress = [](const std::string& line) {
-            std::fprintf(stderr, "\r%-79s\r", line.c_str());
+    if (confirm_)
+        environment.confirm = [confirm = confirm_, progress](const std::string& question) {
+            const auto shown = progress.lock();
+            return shown ? shown->suspendFor([&] { return confirm(question); }) : confirm(question);
         };
+    environment.showProgress = [progress](const std::string& line) {
+        if (const auto shown = progress.lock()) shown->show(line);
+    };
     environment.isZkCli = std::getenv("VIV_AS_ZKCLI") != nullptr;
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
@@ -246,7 +272,8 @@ shell::Outcome ShellSession::run(const shell::Command& command, bool interactive
 #endif
     }
 
-    const auto running = start(command, json);
+    const auto progress = progressOf(command);
+    const auto running = start(command, json, progress);
     std::unique_lock lock(shared_->mutex);
     while (!running->outcome) {
         // One frozen server can use up the whole timeout, so each of the others must get its turn too.

@@ -11,6 +11,8 @@
 
 namespace zk::viv {
 
+class TerminalProgress;
+
 // While this object exists, the signal sets the flag of InterruptScope, so that a command can remove its
 // temporary ACL entries and report what it has written. An ignored signal, as in a background job, stays ignored.
 class InterruptingSignal {
@@ -77,7 +79,9 @@ class ShellSession {
   private:
     struct Shared;
     struct Running;
-    std::shared_ptr<Running> start(const shell::Command& command, bool json);
+    std::shared_ptr<TerminalProgress> progressOf(const shell::Command& command);
+    std::shared_ptr<Running> start(const shell::Command& command, bool json,
+                                   const std::weak_ptr<TerminalProgress>& progress);
     // Waits briefly for the command to progress, and does its background work if it has any.
     void advance(Running& running, std::unique_lock<std::mutex>& lock);
     // Gives up a command because there is no server, and returns its outcome.
