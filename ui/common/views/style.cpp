@@ -160,6 +160,7 @@ class Fusion : public QProxyStyle {
   public:
     explicit Fusion(bool motion)
         : QProxyStyle(QStyleFactory::create(QStringLiteral("Fusion"))), motion_(motion) {}
+    bool hasMotion() const { return motion_; }
     int styleHint(StyleHint hint, const QStyleOption* option, const QWidget* widget,
                   QStyleHintReturn* more) const override {
         if (hint == SH_Widget_Animation_Duration && !motion_) return 0;
@@ -197,7 +198,8 @@ void applyTheme(QApplication& application, const Theme& theme, bool motion) {
     installKeyboardRules(application);
     limitWindowsToScreen(application);
     application.setStyleSheet({}); // Replacing a style sheet would restyle each widget once per ancestor.
-    application.setStyle(new Fusion(motion));
+    const auto* const current = dynamic_cast<const Fusion*>(application.style());
+    if (current == nullptr || current->hasMotion() != motion) application.setStyle(new Fusion(motion));
     application.setPalette(paletteOf(theme));
     QString sheet = QString::fromLatin1(kSheet).replace(
         QStringLiteral("%mode"), theme.isDark() ? QStringLiteral("dark") : QStringLiteral("light"));

@@ -28,6 +28,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QStackedLayout>
+#include <QStackedWidget>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QToolButton>
@@ -66,9 +67,7 @@ class RowAfterTabs : public QWidget {
 } // namespace
 
 NodePage::NodePage(QWidget* parent)
-    : QWidget(parent), empty_(new QLabel(this)), valueTabs_(new ValueTabs(this)),
-      panes_(new ValuePanes(this)), stats_(new StatPage(this)), acl_(new AclPage(this)),
-      quota_(new QuotaPage(this)) {
+    : QWidget(parent), empty_(new QLabel(this)), valueTabs_(new ValueTabs(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     empty_->setWordWrap(true);
@@ -249,11 +248,19 @@ void NodePage::makeTabs() {
     tabs_->setDocumentMode(true);
     tabs_->tabBar()->setDrawBase(false);
     tabs_->setAccessibleName(tr("Znode details"));
+
+    // A page that moved to another parent would be styled a second time.
+    auto* const pages = tabs_->findChild<QStackedWidget*>();
+    panes_ = new ValuePanes(pages);
+    stats_ = new StatPage(pages);
+    acl_ = new AclPage(pages);
+    quota_ = new QuotaPage(pages);
+    history_ = new HistoryTab(pages);
+
     tabs_->addTab(panes_, tr("Value"));
     tabs_->addTab(stats_, tr("Stat"));
     tabs_->addTab(acl_, tr("ACL"));
     tabs_->addTab(quota_, tr("Quota"));
-    history_ = new HistoryTab(this);
     tabs_->addTab(history_, tr("History"));
     connect(history_, &HistoryTab::editRequested, this, &NodePage::editVersion);
     tabs_->tabBar()->setAccessibleName(tr("Znode pages"));
@@ -271,7 +278,7 @@ void NodePage::makeTabs() {
 }
 
 void NodePage::addChildrenTab() {
-    children_ = new ChildrenPage(this);
+    children_ = new ChildrenPage(panes_->parentWidget());
     tabs_->insertTab(1, children_, tr("Children"));
     connect(children_, &ChildrenPage::openRequested, this, &NodePage::openAsked);
     connect(children_, &ChildrenPage::failed, this, &NodePage::said);
