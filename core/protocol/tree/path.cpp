@@ -79,8 +79,8 @@ bool inTreeOrder(std::string_view left, std::string_view right) {
     const auto rank = [](char letter) {
         return letter == '/' ? -1 : static_cast<int>(static_cast<unsigned char>(letter));
     };
-    return std::lexicographical_compare(left.begin(), left.end(), right.begin(), right.end(),
-                                        [rank](char a, char b) { return rank(a) < rank(b); });
+    const auto [a, b] = std::ranges::mismatch(left, right);
+    return b != right.end() && (a == left.end() || rank(*a) < rank(*b));
 }
 
 bool isReserved(std::string_view path) {

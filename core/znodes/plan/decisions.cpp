@@ -16,6 +16,11 @@ std::set<std::size_t> Decisions::applyTo(Plan& fresh) {
     }
     if (!choices_) return {};
 
+    const auto tied = [](const Choices& each) {
+        return std::tie(each.acls, each.counters, each.evenIfChanged);
+    };
+    if (selection_.empty() && seen_.empty() && tied(fresh.choices) == tied(*choices_)) return {};
+
     fresh.choices = *choices_;
     evaluate(fresh);
 

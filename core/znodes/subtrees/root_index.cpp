@@ -8,7 +8,7 @@ namespace zk::subtrees {
 
 RootIndex::RootIndex(const std::vector<std::string>& roots) {
     for (const std::string& root : roots)
-        positions_.emplace(root, positions_.size());
+        positions_.emplace_hint(positions_.end(), root, positions_.size()); // Most lists are sorted.
 }
 
 std::vector<std::size_t> RootIndex::containing(std::string_view path) const {

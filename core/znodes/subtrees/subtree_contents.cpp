@@ -66,20 +66,14 @@ bool containsAncestor(const PathSet& paths, std::string_view path) {
 }
 
 std::vector<std::string> withoutDescendants(std::vector<std::string> paths) {
-    std::ranges::sort(paths);
+    // In this order, a path is directly followed by its descendants.
+    if (!std::ranges::is_sorted(paths, tree::inTreeOrder)) std::ranges::sort(paths, tree::inTreeOrder);
 
-    // An ancestor sorts before its descendants, so it has been kept by the time that they are examined.
     std::vector<std::string> topmost;
-    std::unordered_set<std::string_view> kept(paths.size());
-    for (const std::string& path : paths) {
-        std::string_view ancestor = path;
-        while (ancestor.size() > 1 && !kept.contains(ancestor))
-            ancestor = tree::parentOf(ancestor);
-        if (kept.contains(ancestor)) continue;
+    for (std::string& path : paths)
+        if (topmost.empty() || !tree::isAtOrBelow(path, topmost.back())) topmost.push_back(std::move(path));
 
-        kept.insert(path);
-        topmost.push_back(path);
-    }
+    if (!std::ranges::is_sorted(topmost)) std::ranges::sort(topmost);
     return topmost;
 }
 

@@ -12,7 +12,8 @@ bool Change::hasPreviousStates() const {
 }
 
 Change changeOf(Origin origin, std::vector<std::string> roots, plan::Steps steps) {
-    std::ranges::sort(steps, tree::inTreeOrder, &plan::Step::path);
+    if (!std::ranges::is_sorted(steps, tree::inTreeOrder, &plan::Step::path))
+        std::ranges::sort(steps, tree::inTreeOrder, &plan::Step::path);
 
     Change change{std::move(origin), std::move(roots), steps.size()};
     if (!steps.empty()) change.steps = std::make_shared<const plan::Steps>(std::move(steps));

@@ -17,14 +17,14 @@ struct Relink {
     Revision from, to;
     bool movesValue = false, movesAcl = false;
 };
-using Relinks = std::unordered_map<std::string, Relink>; // The key is the path.
+using Relinks = std::unordered_map<std::string_view, Relink>; // The key is the path of an undone step.
 
 Relinks relinksOf(const plan::Steps& undone, const plan::Steps& undo, const subtrees::PathSet& remaining) {
-    std::unordered_map<std::string_view, const Step*> undoOfPath;
+    std::unordered_map<std::string_view, const Step*> undoOfPath(undo.size());
     for (const Step& step : undo)
         if (step.after && !remaining.contains(step.path)) undoOfPath[step.path] = &step;
 
-    Relinks relinks;
+    Relinks relinks(undoOfPath.size());
     for (const Step& step : undone) {
         const auto found = undoOfPath.find(step.path);
         if (found == undoOfPath.end() || !step.before) continue;
@@ -50,12 +50,12 @@ Link movedLink(Link link, const Relink& relink) {
 
 // Returns true if a link of the change has moved.
 bool relink(Change& change, const Relinks& relinks) {
-    if (!change.steps) return false;
+    if (!change.steps || relinks.empty()) return false;
 
     bool hasMoved = false;
     for (const Step& step : *change.steps) {
-        const auto found = relinks.find(step.path);
-        if (found == relinks.end() || !step.after) continue;
+        const auto found = step.after ? relinks.find(step.path) : relinks.end();
+        if (found == relinks.end()) continue;
 
         const auto known = change.links.find(step.path);
         const Link link =

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <unordered_map>
 
 namespace zk::undo {
 
@@ -46,8 +47,7 @@ Change changeOfUndo(const Change& undone, plan::Steps undo) {
     const bool onlyDeletes = !undo.empty() && std::ranges::all_of(undo, &plan::Step::isDeletion);
 
     // After a partial deletion, the restored znodes need not include the roots that the user selected.
-    const std::vector<std::string> roots =
-        kind == Delete && !undo.empty() ? topmostPaths(undo) : undone.roots;
+    std::vector<std::string> roots = kind == Delete && !undo.empty() ? topmostPaths(undo) : undone.roots;
 
     Origin origin;
     if (kind == Commit || kind == SetAcl) {
@@ -61,7 +61,7 @@ Change changeOfUndo(const Change& undone, plan::Steps undo) {
         undo.front().parts = plan::Parts::Value; // The undo of an edit keeps the ACL.
     }
 
-    Change change = changeOf(origin, roots, std::move(undo));
+    Change change = changeOf(origin, std::move(roots), std::move(undo));
     change.reverts = !undone.reverts;
     return change;
 }
@@ -120,13 +120,15 @@ void findOnlyCopies(client::Client& source, const Change& removal, const Change&
 
 std::optional<Change> withCountersOfCopy(const Change& removal, const Change& copy,
                                          const plan::Plan& reversal) {
-    if (!removal.steps) return {};
+    const auto hasCounter = [](const plan::Row& row) {
+        return row.action == plan::Action::Delete && row.seen.counter > 0;
+    };
+    if (!removal.steps || std::ranges::none_of(reversal.rows, hasCounter)) return {};
 
     std::map<std::string, std::int32_t> counters; // The key is the source.
     const MoveSources sources(removal, copy);
     for (const plan::Row& row : reversal.rows)
-        if (row.action == plan::Action::Delete && row.seen.counter > 0)
-            counters.emplace(sources.sourceOf(row.path), row.seen.counter);
+        if (hasCounter(row)) counters.emplace(sources.sourceOf(row.path), row.seen.counter);
 
     const auto isLower = [&counters](const plan::Step& step) {
         const auto used = counters.find(step.path);
@@ -156,8 +158,8 @@ MoveSources::MoveSources(const Change& removal, const Change& copy)
         return;
     }
 
-    std::map<std::string_view, std::string_view>
-        sourceOfName; // A name that several roots have has no source.
+    // A name that several roots have has no source.
+    std::unordered_map<std::string_view, std::string_view> sourceOfName(removal.roots.size());
     for (const std::string& root : removal.roots)
         if (const auto [entry, isNew] = sourceOfName.try_emplace(tree::nameOf(root), root); !isNew)
             entry->second = {};

@@ -187,7 +187,7 @@ bool ChangesPanel::eventFilter(QObject* watched, QEvent* event) {
 void ChangesPanel::fitJournalColumns() {
     constexpr int kWidest = 300, kNarrowest = 60;
     constexpr int kSlack = 4; // Text widths are rounded, so an exact fit can still be elided.
-    if (journal_->header()->count() != Journal::ColumnCount) return;
+    if (!journal_->isVisible() || journal_->header()->count() != Journal::ColumnCount) return;
 
     std::array<int, Journal::ColumnCount> widths{};
     for (int column = 0; column < Journal::ColumnCount; ++column) {
@@ -203,7 +203,6 @@ void ChangesPanel::fitJournalColumns() {
     const int scrollBar = journal_->verticalScrollBar()->sizeHint().width();
     int room = journal_->contentsRect().width() - scrollBar - widths[Journal::When] - widths[Journal::State];
     int left = int(shared.size());
-    if (!journal_->isVisible()) room = left * kWidest; // A hidden table has not been laid out.
     for (const Journal::Column column : shared) {
         widths[column] = std::min(widths[column], std::clamp(room / left--, kNarrowest, kWidest));
         room -= widths[column];

@@ -11,12 +11,17 @@
 #include "undo/reversal.h"
 
 #include <algorithm>
+#include <span>
 
 namespace viv {
 
+static QString firstPathText(std::span<const std::string> paths) {
+    const QString first = displayedName(paths.front(), false);
+    return paths.size() == 1 ? first : Journal::tr("%1 and %2 more").arg(first, countText(paths.size() - 1));
+}
+
 QString rootsText(const std::vector<std::string>& roots) {
-    const QString first = displayedName(roots.front(), false);
-    return roots.size() == 1 ? first : Journal::tr("%1 and %2 more").arg(first, countText(roots.size() - 1));
+    return firstPathText(roots);
 }
 
 // Decodes and elides each long path in the text. A label cannot wrap one, and would widen the window.
@@ -87,9 +92,9 @@ QString briefAclText(const std::vector<zk::jute::Acl>& acl) {
 }
 
 // Returns the paths that the history displays. The roots of a change to one znode can be its ancestors.
-static std::vector<std::string> displayedPaths(const Journal::Change& change) {
+static std::span<const std::string> displayedPaths(const Journal::Change& change) {
     const zk::plan::Step* const step = change.onlyStep();
-    return step != nullptr ? std::vector{step->path} : change.roots;
+    return step != nullptr ? std::span(&step->path, 1) : std::span(change.roots);
 }
 
 // Names a change in a sentence, as in "Undone: deletion of /app."
@@ -166,7 +171,7 @@ static QString withOrigin(const QString& change, const zk::undo::Origin& origin)
 }
 
 QString Journal::summaryText(const Change& change) {
-    return tr("%1 \u00b7 %2").arg(rootsText(displayedPaths(change)), whatText(change));
+    return tr("%1 \u00b7 %2").arg(firstPathText(displayedPaths(change)), whatText(change));
 }
 
 QString Journal::undoneText(const Change& change) {
@@ -231,7 +236,7 @@ QVariant Journal::data(const QModelIndex& index, int role) const {
     switch (index.column()) {
     case When: return momentText({entry.atMs});
     case What: return withOrigin(whatText(entry), entry.origin);
-    case Path: return rootsText(displayedPaths(entry));
+    case Path: return firstPathText(displayedPaths(entry));
     case Before: return beforeText(entry);
     default:
         switch (entry.stage) {

@@ -1,6 +1,7 @@
 #include "ui/changes/models/plan_run.h"
 
 #include "plan/temporary_identity.h"
+#include "tree/path.h"
 #include "ui/bridge/progress.h"
 #include "ui/changes/models/session_models.h"
 #include "undo/reversal.h"
@@ -29,7 +30,7 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
             executor->start(permit.clientFor(client));
         });
 
-    const auto report = [executor = executor_, rows = result_.plan,
+    const auto report = [executor = executor_, rows = result_.plan, undo = options_.undo,
                          last = std::make_shared<plan::Progress>()] {
         RunResult now{rows, executor->progress()};
         if (std::exchange(*last, now.progress) == now.progress || !now.progress.hasEnded()) return now;
@@ -37,6 +38,10 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
         now.errors = executor->errors();
         for (std::size_t index = 0; index < rows->rows.size(); ++index)
             now.outcomes.push_back(executor->outcome(index));
+
+        // The history keeps the steps in this order, and sorting them would freeze the window.
+        if (undo && now.progress.unverified == 0)
+            std::ranges::sort(undo->steps, zk::tree::inTreeOrder, &plan::Step::path);
         return now;
     };
     follow(session, this, report, [this](const RunResult& now) { return receive(now); });

@@ -15,6 +15,16 @@
 
 namespace viv {
 
+static PathSet possiblyReplacedIn(const std::vector<RunResult>& runs) {
+    PathSet paths;
+    for (const RunResult& run : runs)
+        for (std::size_t index = 0; index < run.outcomes.size(); ++index)
+            if (run.outcomes[index] == plan::Outcome::Applied ||
+                run.outcomes[index] == plan::Outcome::Unknown)
+                paths.insert(run.plan->rows[index].path);
+    return paths;
+}
+
 static bool changesSecret(const std::string& path, std::string_view before, std::string_view after) {
     const DisplayText from{std::string(before)}, to{std::string(after)};
     return zk::summary::isSecretZnode(path) ||
@@ -50,7 +60,7 @@ std::vector<Review::Field> ReplaceReview::fields() {
     const auto field = [this](const char* name, const QString& label, std::string& text) {
         return Field{name, label, fromUtf8(text), [this, &text](const QString& typed) {
                          text = typed.toStdString();
-                         replaced_.clear();
+                         earlierRuns_.clear();
                          startAfterTyping();
                      }};
     };
@@ -127,7 +137,8 @@ void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
         *isSecret = *isSecret || changesSecret(path, before, after);
     };
 
-    const auto replace = [values = values_, done = replaced_, replacer, options] {
+    const auto replace = [values = values_, runs = earlierRuns_, replacer, options] {
+        const PathSet done = possiblyReplacedIn(runs);
         SubtreeContents source = *values;
         std::erase_if(source.znodes, [&](const Image& znode) { return done.contains(znode.path); });
         return replaceInSubtrees(std::move(source), replacer, options);
@@ -146,11 +157,8 @@ void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
 }
 
 void ReplaceReview::conclude(const RunResult& result) {
-    values_.reset();
-    for (std::size_t index = 0; index < result.outcomes.size(); ++index)
-        if (const plan::Outcome outcome = result.outcomes[index];
-            outcome == plan::Outcome::Applied || outcome == plan::Outcome::Unknown)
-            replaced_.insert(result.plan->rows[index].path);
+    BackgroundTask::release(std::move(values_));
+    earlierRuns_.push_back({.plan = result.plan, .outcomes = result.outcomes});
     Review::conclude(result);
 }
 

@@ -36,7 +36,7 @@ class ReplaceReview : public Review {
     zk::Verdict verdict_; // It states what was searched for the current plan.
     std::shared_ptr<const SubtreeContents> values_;
     // If the new text contains the old one, a retry must not replace it a second time in these znodes.
-    PathSet replaced_;
+    std::vector<RunResult> earlierRuns_;
 };
 
 } // namespace viv

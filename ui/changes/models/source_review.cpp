@@ -34,11 +34,19 @@ void SourceReview::produce() {
 }
 
 void SourceReview::planFor(SubtreeContents contents, const QString& status) {
-    originals_ = std::make_shared<const plan::SourceStates>(plan::statesOf(contents.znodes));
+    constexpr std::size_t kBytesPerZnode = 256;
+    const auto source = std::make_shared<SubtreeContents>(std::move(contents));
+    const auto convert = [source, targets = request().roots] {
+        auto states = std::make_shared<const plan::SourceStates>(plan::statesOf(source->znodes));
+        return std::pair(std::move(states), plan::requestToWrite(std::move(*source), targets));
+    };
 
-    plan::WriteRequest write = plan::requestToWrite(std::move(contents), request().roots);
-    prepare(write);
-    planWrite(std::move(write), status);
+    BackgroundTask::run(source->znodes.size() * kBytesPerZnode, attempt(), convert,
+                        [this, status](auto converted) {
+                            originals_ = std::move(converted.first);
+                            prepare(converted.second);
+                            planWrite(std::move(converted.second), status);
+                        });
 }
 
 void SourceReview::planWrite(plan::WriteRequest write, const QString& status) {
