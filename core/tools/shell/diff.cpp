@@ -135,6 +135,11 @@ void openOperand(const Task& task, const std::string& argument,
         name = argument.substr(5);
 
     readExportFile(task, name, [name, then](formats::SubtreeFile file) {
+        // A folder has only some ACLs, and none of their digests.
+        if (file.branch.isFolder)
+            for (acts::Image& znode : file.branch.znodes)
+                znode.acl.clear();
+
         const auto source = std::make_shared<const subtrees::SubtreeContents>(std::move(file.branch));
         then({name, {subtrees::commonParent(source->roots), source}, file.warning});
     });

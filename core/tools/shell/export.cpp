@@ -140,17 +140,13 @@ bool allowEveryFile(const std::string& /*file*/, const std::string& /*znode*/) {
     return true;
 }
 
-// Returns what -f and --delete would do to an existing folder. The download itself reports any error.
+// Returns what --delete would do to an existing folder. The download itself reports any error.
 formats::FolderReport previewDownload(const Task& task, const subtrees::SubtreeContents& source,
                                       const std::string& folder) {
-    const bool deletes = task.command.has("delete");
-    const bool replaces = task.command.has("f") && !task.command.has("n");
     std::error_code ignored;
-    if (!(deletes || replaces) || !std::filesystem::exists(pathOf(folder), ignored)) return {};
+    if (!task.command.has("delete") || !std::filesystem::exists(pathOf(folder), ignored)) return {};
 
-    formats::FolderOptions options{true, allowEveryFile, task.stopped};
-    if (deletes) options.mayDelete = allowEveryFile;
-    auto preview = formats::writeFolder(folder, source, options);
+    auto preview = formats::writeFolder(folder, source, {true, allowEveryFile, task.stopped, allowEveryFile});
     return preview ? std::move(*preview) : formats::FolderReport();
 }
 
@@ -165,8 +161,8 @@ Objection objectionToUnrelatedFolder(const std::string& folder, const formats::F
 }
 
 // Adds the znodes that the folder cannot hold to the omissions of `source`.
-Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source, const std::string& folder,
-                               const subtrees::PathSet& publicZnodes) {
+Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source,
+                               const std::string& folder) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     bool differs = false;
     const auto mayReplace = [&](const std::string&, const std::string&) {
@@ -174,7 +170,6 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
         return replaces;
     };
     formats::FolderOptions options{dryRun, mayReplace, task.stopped};
-    options.publicZnodes = publicZnodes;
     if (task.command.has("delete")) options.mayDelete = allowEveryFile;
     const auto report = formats::writeFolder(folder, source, options);
     if (!report) return report.error();
@@ -216,13 +211,11 @@ Result<void> checkExportFile(const std::string& file, bool replaces) {
 
 using SharedSource = std::shared_ptr<subtrees::SubtreeContents>;
 
-void writeAndFinish(const Task& task, const SharedSource& source, const std::string& file,
-                    const subtrees::PathSet& publicZnodes = {}) {
+void writeAndFinish(const Task& task, const SharedSource& source, const std::string& file) {
     offload(
         task,
-        [task, source, file, publicZnodes]() -> Result<Outcome> {
-            if (task.command.text("format") == "folder")
-                return exportToFolder(task, *source, file, publicZnodes);
+        [task, source, file]() -> Result<Outcome> {
+            if (task.command.text("format") == "folder") return exportToFolder(task, *source, file);
             if (file.empty() && !task.command.has("n")) return exportToOutput(task, source);
             return exportToFile(task, *source, file);
         },
@@ -238,7 +231,6 @@ void writeAndFinish(const Task& task, const SharedSource& source, const std::str
         });
 }
 
-// A download reads no ACLs, except those that decide who may read the files that it replaces.
 void downloadAndFinish(const Task& task, const SharedSource& source, const std::string& folder) {
     offload(
         task, [=] { return previewDownload(task, *source, folder); },
@@ -249,11 +241,7 @@ void downloadAndFinish(const Task& task, const SharedSource& source, const std::
                 return writeAndFinish(task, source, folder);
             }
 
-            requireConsent(task, objection, [=, paths = preview.replacedZnodes(source->znodes.front().path)] {
-                subtrees::findPublicZnodes(task.client, paths, [=](const subtrees::PathSet& found) {
-                    writeAndFinish(task, source, folder, found);
-                });
-            });
+            requireConsent(task, objection, [=] { writeAndFinish(task, source, folder); });
         });
 }
 
@@ -298,10 +286,8 @@ void runExport(const Task& given) {
     if (!mayUseFiles(task)) return;
     if (command.arguments[1].empty()) return task.fail("File", Core::tr("The file name is empty."));
     const std::string file = pathText(fileArgument(command.arguments[1]));
-    if (format == "folder") {
-        task.command.options["values-only"]; // A folder cannot hold ACLs.
-        return readAndExport(task, file);
-    }
+    if (format == "folder") return readAndExport(task, file);
+
     // The file is checked first, because reading the subtree can take a long time.
     offload(
         task, [file, replaces = command.has("f")] { return checkExportFile(file, replaces); },

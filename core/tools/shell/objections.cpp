@@ -123,17 +123,22 @@ Objection objectionToValues(const WriteCommand& write, const plan::Plan& plan) {
     return {reason};
 }
 
-// Returns true if the source's ACLs were left behind, and may have been stricter. A folder never has ACLs, so
-// it counts only if ACLs are in use.
+// Returns true if the source's ACLs were left behind, and may have been stricter. A folder may never have
+// had ACLs, so it counts only if the destination uses them.
 bool mayLoseAcls(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
     if (!write.source.isFolder) return write.source.valuesOnly;
-    return !task.environment.identities.empty() || !std::ranges::all_of(*plan.acls, plan::isOpen);
+
+    const auto isProtected = [](const plan::Acl* acl) { return acl != nullptr && !plan::isOpen(*acl); };
+    return !task.environment.identities.empty() || isProtected(plan.aclAboveChroot) ||
+           std::ranges::any_of(plan.rows, [&](const plan::Row& row) { return isProtected(row.seen.acl); });
 }
 
 Objection objectionToUnknownAcls(const Task& task, const WriteCommand& write, const plan::Plan& plan) {
     if (!mayLoseAcls(task, write, plan) || plan.choices.acls == plan::AclRule::PreferParent) return {};
 
-    const auto isWritten = [](const plan::Row& row) { return row.isApplied() && !isDeleted(row); };
+    const auto isWritten = [](const plan::Row& row) {
+        return row.isApplied() && !isDeleted(row) && row.sourceAcl == nullptr;
+    };
     const auto first = std::ranges::find_if(plan.rows, isWritten);
     if (first == plan.rows.end()) return {};
     return {Core::tr("The source has no ACLs, so the destination's ACLs apply to %1 {value|values}, starting "
@@ -153,7 +158,8 @@ Objection objectionToPublicSecrets(const Task& task, const WriteCommand& write, 
     if (!mayLoseAcls(task, write, plan)) return {};
 
     const auto first = std::ranges::find_if(plan.rows, [](const plan::Row& row) {
-        return isCreated(row) && acts::letsEveryoneRead(*row.acl) && containsSecret(row);
+        return isCreated(row) && row.sourceAcl == nullptr && acts::letsEveryoneRead(*row.acl) &&
+               containsSecret(row);
     });
     if (first == plan.rows.end()) return {};
     return {

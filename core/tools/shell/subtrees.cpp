@@ -140,7 +140,12 @@ void applyPlan(const Task& task, std::shared_ptr<const plan::Plan> plan,
 void readSubtree(const Task& task, const std::string& root, bool recursive,
                  std::function<void(subtrees::SubtreeContents)> then) {
     if (!isOrdinaryZnode(task, root)) return;
-    subtrees::readSubtrees(task.client, {root}, {task.stopped, recursive, task.command.has("values-only")},
+
+    const subtrees::SubtreeReading reading{.stopped = task.stopped,
+                                           .recursive = recursive,
+                                           .valuesOnly = task.command.has("values-only"),
+                                           .keepsHiddenAcls = task.command.text("format") == "folder"};
+    subtrees::readSubtrees(task.client, {root}, reading,
                            [task, then = std::move(then)](acts::OrFailure<subtrees::SubtreeContents> read) {
                                if (!read) return failAt(task, read.error().path, read.error().error);
                                deliverSubtree(task, std::move(*read), then);

@@ -1,6 +1,7 @@
 // The output of cp, import and replace, as text and as JSON.
 #include "base/exit_status.h"
 #include "base/verdict_json.h"
+#include "formats/folder_acls.h"
 #include "plan/counters.h"
 #include "plan/executor.h"
 #include "plan/follow_up.h"
@@ -276,6 +277,8 @@ class WriteReport {
         if (source_.valuesOnly && !source_.isFolder && createdPublic_ > 0)
             lines.push_back(Core::tr("Only values are copied, so everyone can read %1 new {znode|znodes}.",
                                      createdPublic_));
+        if (Sentence advice = formats::missingDigestsAdvice(plan_); advice && source_.isFolder)
+            lines.push_back(std::move(advice));
 
         if (dryRun_) std::ranges::copy(plan_.summary.details, std::back_inserter(lines));
         if (!dryRun_ && plan_.summary.mayLockOut)

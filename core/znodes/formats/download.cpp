@@ -46,7 +46,6 @@ class DownloadPlanner {
         for (const std::string& file : report_.deleted)
             addDeletion(file);
 
-        download_.replacedZnodes = report_.replacedZnodes(downloadedRoot(download_));
         download_.unchanged = report_.unchanged;
         return assemble();
     }
@@ -182,8 +181,7 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
                                               {.mayReplace = isSelectedAndUnchanged,
                                                .stopped = stopped,
                                                .mayDelete = isSelectedAndUnchanged,
-                                               .mayCreate = isSelected,
-                                               .publicZnodes = download.publicZnodes});
+                                               .mayCreate = isSelected});
     if (!report) return report.error();
 
     subtrees::PathSet done, announced;

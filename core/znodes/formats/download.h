@@ -19,10 +19,7 @@ struct Download {
 
     // planDownload() sets these members.
     std::map<std::string, std::string> hashes = {}; // The existing files that it may replace or delete.
-    std::vector<std::string> replacedZnodes = {};   // The znodes whose files it may replace.
     std::size_t unchanged = 0;                      // The number of files that are up to date.
-
-    subtrees::PathSet publicZnodes = {}; // The caller sets this for FolderOptions::publicZnodes.
 };
 
 // Compares the folder with the source, and writes nothing. It fails like writeFolder().

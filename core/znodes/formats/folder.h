@@ -18,8 +18,9 @@ inline constexpr std::uint64_t kValueFileLimit = std::uint64_t{64} << 20;
 // The largest total size of the files that are uploaded, in bytes.
 inline constexpr std::uint64_t kFolderLimit = std::uint64_t{256} << 20;
 
-// Reads a folder as a subtree without ACLs, whose root is "/" followed by the folder's name. The paths of the
-// omissions are relative to the folder. If `path` is not a folder, the function calls openSubtreeFile().
+// Reads a folder as a subtree whose root is "/" followed by the folder's name. Only the znodes that a
+// download has listed as protected have an ACL (folder_acls.h). The paths of the omissions are relative to
+// the folder. If `path` is not a folder, the function calls openSubtreeFile().
 SubtreeFile openFileOrFolder(const std::string& path, const scheduling::Stopped& stopped = {});
 
 // Decides about a file or subfolder, whose name is given as in a FolderReport. `znode` is the path of its
@@ -37,8 +38,6 @@ struct FolderOptions {
     FileDecision mayDelete = {};
     // Returns true if this missing file or subfolder may be created. If it is null, all may.
     FileDecision mayCreate = {};
-    // The znodes that everyone may read. Their replaced files keep their owner and mode.
-    subtrees::PathSet publicZnodes = {};
 };
 // The result of writeFolder(). Names are relative to the folder, and those of subfolders end with a slash.
 struct FolderReport {
@@ -55,12 +54,11 @@ struct FolderReport {
 
     // Returns the path of the znode to which one of these names belongs, if the folder represents `root`.
     std::string znodeOf(const std::string& root, std::string_view file) const;
-    // Returns the znodes of the replaced files.
-    std::vector<std::string> replacedZnodes(const std::string& root) const;
 };
 // Writes a subtree into a folder, which represents the first znode and is created if it is missing. Only this
-// user can read the files that are written, except as in `publicZnodes`. Fails if the folder cannot be used,
-// or if the operation is stopped. `source` must have one root, and be in tree order.
+// user can read the files that are written, but a replaced file keeps its owner and mode if everyone may read
+// its znode. Fails if the folder cannot be used, or if the operation is stopped. `source` must have one root,
+// and be in tree order.
 Result<FolderReport> writeFolder(const std::string& folder, const subtrees::SubtreeContents& source,
                                  const FolderOptions& options);
 

@@ -16,10 +16,13 @@ inline constexpr std::string_view kOmissionsFile = ".vivarium-omitted",
 // This file lists the entries of its folder that are znodes although an upload would ignore their names. A
 // line is the name of the file. If the znode has another name, a slash and that name follow.
 inline constexpr std::string_view kNamesFile = ".vivarium-names", kNamesHeader = "vivarium-names 1";
+// This file lists the protected znodes of its folder (folder_acls.h). A line is a name and the entries of its
+// ACL, separated by spaces.
+inline constexpr std::string_view kAclsFile = ".vivarium-acls", kAclsHeader = "vivarium-acls 1";
 
 // Returns true if this is the name of one of these lists.
 inline bool isFolderList(std::string_view name) {
-    return name == kOmissionsFile || name == kNamesFile;
+    return name == kOmissionsFile || name == kNamesFile || name == kAclsFile;
 }
 
 // Returns the entries of a list, or none if the file does not exist. Fails if it has another header.

@@ -6,6 +6,7 @@
 #include "base/path.h"
 #include "base/text_file.h"
 #include "formats/folder.h"
+#include "formats/folder_acls.h"
 #include "formats/subtree_entry.h"
 #include "storage/disk.h"
 #include "tree/path.h"
@@ -30,6 +31,10 @@ class FolderReader {
         const fs::path resolved = fs::canonical(folder, error);
         if (const auto added = error ? unreadable(folder, error) : addFolder(resolved, root); !added)
             return {{}, Core::tr("%1 could not be loaded. %2", pathText(folder), added.error())};
+
+        for (acts::Image& znode : branch_.znodes)
+            if (const auto listed = acls_.find(znode.path); listed != acls_.end())
+                znode.acl = std::move(listed->second);
 
         branch_.roots = {root};
         branch_.valuesOnly = branch_.isFolder = true;
@@ -56,6 +61,7 @@ class FolderReader {
         const Result<ListedNames> listed = readListedNames(folder);
         if (!listed) return listed.error();
         if (auto loaded = loadOmissions(folder / kOmissionsFile, path); !loaded) return loaded;
+        if (auto loaded = loadAcls(folder, path); !loaded) return loaded;
 
         std::error_code error;
         openFolders_.push_back(folder);
@@ -143,6 +149,15 @@ class FolderReader {
                         {relativeName(path), Core::tr("it was skipped when the folder was downloaded.")});
             }
         }
+        return {};
+    }
+
+    Result<void> loadAcls(const fs::path& folder, const std::string& path) {
+        Result<ListedAcls> listed = readListedAcls(folder);
+        if (!listed) return listed.error();
+
+        for (auto& [name, acl] : *listed)
+            acls_[name == kOwnAclName ? path : tree::join(path, name)] = std::move(acl);
         return {};
     }
 
@@ -245,8 +260,9 @@ class FolderReader {
     std::uint64_t bytes_ = 0;
     std::vector<fs::path> openFolders_; // The canonical paths from the root to the current folder.
     std::vector<std::string> decomposed_;
-    subtrees::PathSet undownloaded_;  // The omissions that a download has recorded.
-    std::optional<bool> ignoresCase_; // It is empty until the file system has been tested.
+    std::map<std::string, std::vector<jute::Acl>> acls_; // The key is the path of a protected znode.
+    subtrees::PathSet undownloaded_;                     // The omissions that a download has recorded.
+    std::optional<bool> ignoresCase_;                    // It is empty until the file system has been tested.
 };
 
 } // namespace

@@ -5,6 +5,7 @@
 #include "base/path.h"
 #include "base/text_file.h"
 #include "formats/folder.h"
+#include "formats/folder_acls.h"
 #include "storage/disk.h"
 #include "tree/path.h"
 
@@ -31,6 +32,9 @@ class FolderWriter {
         if (fs::exists(folder_, error) && !fs::is_directory(folder_, error))
             return Error{storage::Errc::Exists,
                          Core::tr("%1 exists, but is not a folder.", pathText(folder_))};
+
+        for (const acts::Image& znode : znodes)
+            if (znode.path != root_) children_[tree::parentOf(znode.path)].push_back(&znode);
 
         for (std::size_t at = 0; at < znodes.size(); ++at) {
             if (scheduling::isStopped(options_.stopped)) return interruption();
@@ -179,6 +183,7 @@ class FolderWriter {
 
         if (!options_.dryRun)
             if (const auto made = disk_->makeDirectories(fullName(folder)); !made) return made.error();
+        if (auto recorded = recordAcls(znode, prefix); !recorded) return recorded;
         if (isNewSubfolder) report_.createdFolders.push_back(folder + "/");
         parents_.push_back({znode.path, prefix, {names->begin(), names->end()}});
         prefixes_[znode.path] = prefix;
@@ -206,6 +211,36 @@ class FolderWriter {
         if (fs::exists(statusOf(prefix + std::string(kNamesFile)))) list.saved = listedNamesText(list.names);
         list.isForEmptyFolder = list.saved && list.names.empty();
         return {};
+    }
+
+    // Lists the ACLs before the files are written, so that an interrupted download protects them too. If this
+    // download has no ACL for an existing file, that file keeps its entry.
+    Result<void> recordAcls(const acts::Image& parent, const std::string& prefix) {
+        const Result<ListedAcls> saved = readListedAcls(pathOf(fullName(prefix)));
+        if (!saved) return saved.error();
+
+        ListedAcls acls = *saved;
+        std::erase_if(acls, [&](const auto& entry) {
+            return !fs::exists(statusOf(prefix + entry.first)) &&
+                   !fs::exists(statusOf(prefix + substituteFileName(entry.first)));
+        });
+
+        const std::vector<jute::Acl> open = jute::openAcl();
+        const auto update = [&](const std::string& name, const std::vector<jute::Acl>& acl) {
+            if (acl == open)
+                acls.erase(name);
+            else if (!acl.empty())
+                acls[name] = acl;
+        };
+        update(kOwnAclName, parent.acl);
+        if (const auto children = children_.find(parent.path); children != children_.end())
+            for (const acts::Image* child : children->second)
+                update(std::string(tree::nameOf(child->path)), child->acl);
+
+        const std::string lines = listedAclsText(acls);
+        if (options_.dryRun || lines == listedAclsText(*saved)) return {};
+        return saveList(prefix + std::string(kAclsFile), kAclsHeader,
+                        lines.empty() ? std::nullopt : std::optional(lines));
     }
 
     // Updates the lists of names. An entry lasts as long as its file.
@@ -334,11 +369,16 @@ class FolderWriter {
         const std::string prefix = folder + "/";
         if (!names || std::ranges::count(*names, ".git") > 0 || !loadNames(prefix)) return false;
 
-        // The files that remain still need their list of names.
+        // The files that remain still need their names and ACLs.
+        const auto describesFiles = [](const std::string& name) {
+            return name == kNamesFile || name == kAclsFile;
+        };
         bool isEmpty = true;
         for (const std::string& name : *names)
-            if (name != kNamesFile && !deleteEntry(prefix, name)) isEmpty = false;
-        return isEmpty && (!lists_.at(prefix).saved || deleteEntry(prefix, std::string(kNamesFile)));
+            if (!describesFiles(name) && !deleteEntry(prefix, name)) isEmpty = false;
+        for (const std::string& name : *names)
+            if (describesFiles(name) && isEmpty) isEmpty = deleteEntry(prefix, name);
+        return isEmpty;
     }
 
     Result<void> addFile(const std::string& file, const acts::Image& znode) {
@@ -356,11 +396,10 @@ class FolderWriter {
 
         if (!allows(options_.mayReplace, file))
             return makeError(Core::tr("%1 exists with different contents.", file));
+
+        const bool isPublic = !znode.acl.empty() && acts::letsEveryoneRead(znode.acl);
         if (!options_.dryRun)
-            if (const auto done =
-                    saveZnodeValue(fullName(file), bytes, options_.publicZnodes.contains(znode.path));
-                !done)
-                return done.error();
+            if (const auto done = saveZnodeValue(fullName(file), bytes, isPublic); !done) return done.error();
 
         report_.replaced.push_back(file);
         return {};
@@ -393,6 +432,7 @@ class FolderWriter {
         prefixes_;                          // Parent::prefix of each written folder, by its znode.
     std::map<std::string, NameList> lists_; // The key is the folder's prefix.
     subtrees::PathSet outdated_;            // The skipped znodes that already had a file.
+    std::map<std::string_view, std::vector<const acts::Image*>> children_; // The key is the parent's path.
     std::string root_;
     FolderReport report_;
 };
@@ -414,13 +454,6 @@ std::string FolderReport::znodeOf(const std::string& root, std::string_view file
         path = tree::join(path, substitute == substitutes.end() ? name : substitute->second);
     }
     return path;
-}
-
-std::vector<std::string> FolderReport::replacedZnodes(const std::string& root) const {
-    std::vector<std::string> paths;
-    for (const std::string& file : replaced)
-        paths.push_back(znodeOf(root, file));
-    return paths;
 }
 
 Result<void> checkFolderDeletion(const subtrees::SubtreeContents& source) {

@@ -102,7 +102,9 @@ class ActionRules {
         const bool aclDiffers = row.sourceAcl != nullptr && compare(row.sourceAcl, row.seen.acl).differs;
         const bool aclIsHidden =
             row.sourceAcl != nullptr && row.acl != nullptr && acts::hidesDigests(*row.acl);
-        if (aclDiffers && reproduces() && !keepsLaterAcl(row)) {
+        if (aclDiffers && reproduces() && lacksDigests(row)) {
+            row.skip = Skip::HiddenAcl;
+        } else if (aclDiffers && reproduces() && !keepsLaterAcl(row)) {
             replaceAcl(row);
         } else if (row.seen.valueDiffers) {
             row.action = Action::Change;
@@ -147,6 +149,10 @@ class ActionRules {
 
     // Returns null if the znode should take an ACL that is unknown.
     const Acl* aclOfNewZnode(const Row& row) {
+        // A parent that admits the same users supplies their digests.
+        if (lacksDigests(row) && !compare(row.sourceAcl, aclOfParentAfterPlan(row)).differs)
+            return aclOfParentAfterPlan(row);
+
         if (reproduces() && row.sourceAcl != nullptr) return row.sourceAcl;
         if (rule_ == AclRule::Parent) return existingAclAbove(row);
         if (rule_ == AclRule::PreferParent && hasConflict(row)) return existingAclAbove(row);
@@ -180,6 +186,11 @@ class ActionRules {
         if (row.seen.acl == nullptr || row.seen.acl->back().perms != kTemporaryPermissions) return false;
         const Acl* const acl = aclOfNewZnode(row);
         return acl != nullptr && !isOpen(*acl) && isUnfinished(row.value(), *acl, row.seen);
+    }
+
+    // Returns true if the source names the users of its ACL without their digests, as a folder does.
+    bool lacksDigests(const Row& row) const {
+        return !plan_.isUndo && row.sourceAcl != nullptr && acts::hidesDigests(*row.sourceAcl);
     }
 
     static bool hasProtectedSource(const Row& row) {

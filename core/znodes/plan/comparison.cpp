@@ -24,7 +24,7 @@ struct Coverage {
         if (!isOnBothSides || row.skip != Skip::None) return;
 
         withoutValue += !row.wanted->value && row.seen.bytes > 0;
-        if (row.sourceAcl == nullptr)
+        if (row.sourceAcl == nullptr || acts::hidesDigests(*row.sourceAcl))
             ++withoutAcl;
         else if (row.seen.acl == nullptr || acts::mayDifferInHiddenDigests(*row.sourceAcl, *row.seen.acl))
             ++incomplete;

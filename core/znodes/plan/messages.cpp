@@ -11,7 +11,7 @@ Sentence describe(Skip skip) {
     case Skip::Reserved: return Core::tr("it is reserved for ZooKeeper");
     case Skip::Unreadable: return Core::tr("it exists but cannot be read");
     case Skip::HiddenAcl:
-        return Core::tr("its ACL cannot be compared or restored, because the server hides its digests");
+        return Core::tr("its ACL cannot be compared or restored, because its password digests are hidden");
     case Skip::UnknownParentAcl:
         return Core::tr("it cannot take its parent's ACL, which the server hides from this connection. "
                         "Authenticate as a user with the admin permission");

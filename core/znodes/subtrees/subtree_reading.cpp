@@ -152,7 +152,7 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
 
     void keep(scheduling::BulkClient& bulk, acts::Image image) {
         if (acts::isEphemeral(image.stat)) return omitEphemeral(image.path);
-        if (acts::hidesAcl(image)) {
+        if (acts::hidesAcl(image) && !options_.keepsHiddenAcls) {
             contents_.hasHiddenAcls = true;
             return omit(image.path,
                         acts::refusal(ErrorCode::NoAuth,

@@ -35,6 +35,7 @@ struct SubtreeReading {
     bool valuesOnly = false; // If true, no ACL is read, so the admin permission is not needed.
     // If set, this is called for each znode. `read` is 0 until all znodes have been listed.
     std::function<void(std::size_t listed, std::size_t read)> progressed = {};
+    bool keepsHiddenAcls = false; // If true, a znode is not skipped if the server hides its ACL's digests.
 };
 // Reads the roots and their descendants. Whatever cannot be copied is listed in the result. It fails in the
 // same ways as listZnodes().

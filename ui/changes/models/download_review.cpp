@@ -23,7 +23,8 @@ QStringList DownloadReview::notes() const {
     QStringList lines;
     if (download_ && download_->unchanged > 0)
         lines += Review::tr("%Ln files are up to date.", nullptr, int(download_->unchanged));
-    lines += Review::tr("A folder stores no ACLs. To back up protected znodes, export them to a file.");
+    lines += Review::tr("A folder stores ACLs without their password digests. To back up protected znodes, "
+                        "export them to a file.");
     return lines;
 }
 
@@ -37,14 +38,15 @@ void DownloadReview::produce() {
         compareWithFolder(std::make_shared<zk::formats::Download>(zk::formats::Download{
             folder_.toStdString(), std::make_shared<const SubtreeContents>(std::move(contents))}));
     };
-    readSubtreesOf(session(), request().roots, {.valuesOnly = true}, attempt(), finished,
+    readSubtreesOf(session(), request().roots, {.keepsHiddenAcls = true}, attempt(), finished,
                    [this](const QString& text) { setStage(Stage::Reading, text); });
 }
 
 void DownloadReview::compareWithFolder(const SharedDownload& download) {
     const auto compared = [this, download](zk::Result<plan::Plan> made) {
         if (!made) return setStage(Stage::Ended, fromCore(made.error().sentence()));
-        findPublicValues(download, std::move(*made));
+        download_ = download;
+        showPlan(std::move(*made));
     };
     const auto loaded = [this, download, compared](const KnownFolders::Record& record) {
         BackgroundTask::run(
@@ -57,19 +59,6 @@ void DownloadReview::compareWithFolder(const SharedDownload& download) {
 
     setStage(Stage::Reading, Review::tr("Reading %1…").arg(request().source));
     KnownFolders::of(*session()).load(folder_, request().roots.front(), attempt(), loaded);
-}
-
-// A download reads no ACLs, except those that decide who may read the files that it replaces.
-void DownloadReview::findPublicValues(const SharedDownload& download, plan::Plan made) {
-    const auto held = std::make_shared<plan::Plan>(std::move(made));
-    const auto found = guarded(attempt(), [this, download, held](const PathSet& publicZnodes) {
-        download->publicZnodes = publicZnodes;
-        download_ = download;
-        showPlan(std::move(*held));
-    });
-    session()->use([download, found](zk::client::Client& client) {
-        zk::subtrees::findPublicZnodes(client, download->replacedZnodes, found);
-    });
 }
 
 void DownloadReview::confirm() {

@@ -32,7 +32,6 @@ class DownloadReview : public Review {
   private:
     using SharedDownload = std::shared_ptr<zk::formats::Download>;
     void compareWithFolder(const SharedDownload& download);
-    void findPublicValues(const SharedDownload& download, plan::Plan made);
     void finish(const zk::Result<zk::formats::DownloadResult>& result);
 
     const QString folder_;

@@ -1,6 +1,7 @@
 #include "ui/changes/models/import_review.h"
 
 #include "base/error_message.h"
+#include "formats/folder_acls.h"
 #include "formats/import_destination.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
@@ -35,9 +36,12 @@ std::vector<Review::Field> ImportReview::fields() {
 }
 
 QStringList ImportReview::notes() const {
-    if (!isUnknownFolder_ || plan().summary.changes == 0) return {warning_};
-    return {warning_, Review::tr("The console has no record of this folder at this path, so it cannot tell "
-                                 "whether a value on the server is newer than its file.")};
+    QStringList lines{warning_};
+    if (isFolder_) lines += fromCore(zk::formats::missingDigestsAdvice(plan()));
+    if (isUnknownFolder_ && plan().summary.changes > 0)
+        lines += Review::tr("The console has no record of this folder at this path, so it cannot tell "
+                            "whether a value on the server is newer than its file.");
+    return lines;
 }
 
 // The digest is computed first, so that it also reveals a change during parsing.
@@ -71,7 +75,8 @@ void ImportReview::planFor(SubtreeContents contents, const QString& status) {
         return setStage(Stage::Idle, fromCore(fault));
 
     editRequest().roots = movedFrom(place, contents.roots, destination_.value());
-    if (contents.isFolder) return planUpload(std::move(contents), status);
+    isFolder_ = contents.isFolder;
+    if (isFolder_) return planUpload(std::move(contents), status);
     SourceReview::planFor(std::move(contents), status);
 }
 

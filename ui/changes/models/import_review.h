@@ -33,7 +33,7 @@ class ImportReview : public SourceReview {
     std::optional<std::string> place_, destination_;
     QByteArray digest_; // The hash of the file from which the plan was made. It is empty for a folder.
     QString warning_;
-    bool isUnknownFolder_ = false;
+    bool isFolder_ = false, isUnknownFolder_ = false;
 };
 
 } // namespace viv

@@ -3,5 +3,6 @@ zk_test(shell
           servers_test.cpp subtrees_test.cpp summary_test.cpp watch_test.cpp words_test.cpp
   DEPENDS shell)
 zk_test(shell_writes
-  SOURCES consent_test.cpp copy_test.cpp export_test.cpp folder_records_test.cpp mirror_test.cpp replace_test.cpp
+  SOURCES consent_test.cpp copy_test.cpp export_test.cpp folder_acls_test.cpp folder_records_test.cpp mirror_test.cpp
+          replace_test.cpp
   DEPENDS shell sim)

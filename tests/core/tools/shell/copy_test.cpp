@@ -60,7 +60,7 @@ TEST_F(ShellWrites, AnUploadNeedsConsentWhereAclsAreInUse) {
     run("addauth digest alice:password");
     run("create /config public world:anyone:r,auth::cdrwa");
     run("create /config/users secret auth::cdrwa");
-    run("export -format folder /config @/folder");
+    run("export --values-only -format folder /config @/folder");
     run("delete /config/users");
 
     EXPECT_TRUE(mentions(run("import @/folder /config", kStatusFailed), "--keep-acls"));
@@ -218,7 +218,7 @@ TEST_F(ShellWrites, ASecretWithoutItsAclIsNotPublished) {
     for (const std::string secret : {"db password=hunter2", "db.password hunter2"}) {
         run("create /staging/" + secret);
         run("export -f --values-only /staging @/values");
-        run("export -f --delete -format folder /staging @/folder");
+        run("export -f --delete --values-only -format folder /staging @/folder");
         for (const std::string source : {" @/values", " @/folder"}) {
             for (const char* command : {"import --keep-acls", "import --prefer-acl parent"})
                 EXPECT_TRUE(

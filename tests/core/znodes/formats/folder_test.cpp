@@ -43,7 +43,7 @@ Images randomFolderTree(unsigned seed) {
                                    "é",  "e\u0301", "h:2181", "a%2Fb", "a\\..\\..\\b", "nul",
                                    "-",  "a.tmp",   ".git",   ".GIT",  ".settings",    "rules.bak",
                                    "a~", "#a#",     "...",    ".a ",   "Thumbs.db",    "a.viv-1.tmp"};
-    for (const std::string_view reserved : {kFolderValueFile, kOmissionsFile, kNamesFile})
+    for (const std::string_view reserved : {kFolderValueFile, kOmissionsFile, kNamesFile, kAclsFile})
         names.emplace_back(reserved);
     names.insert(names.end(), {std::string(256, 'n'), std::string(900, 'n'), substituteFileName(".git")});
 
