@@ -1,5 +1,6 @@
 #include "viv/shell/shell_session.h"
 
+#include "lab/user_folder.h"
 #include "shell/print.h"
 #include "viv/common/terminal.h"
 #include "viv/shell/terminal_progress.h"
@@ -195,6 +196,8 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
         if (const auto shown = progress.lock()) shown->show(line);
     };
     environment.isZkCli = std::getenv("VIV_AS_ZKCLI") != nullptr;
+    if (const std::string data = lab::userFolder(); !data.empty())
+        environment.folderRecords = data + "/folders";
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
     };

@@ -1,4 +1,5 @@
 // cp and import: read their source, and request a plan that writes it at the target.
+#include "base/path.h"
 #include "formats/import_destination.h"
 #include "formats/subtree_entry.h"
 #include "shell/subtrees.h"
@@ -70,6 +71,7 @@ void copyTo(const Task& task, subtrees::SubtreeContents source, const std::strin
          warning] { return copyCommand(command, std::move(*shared), targets, warning); },
         [task, warning, isPartOfExport](WriteCommand write) {
             write.isPartOfExport = isPartOfExport;
+            if (write.source.isFolder) write.folder = pathText(fileArgument(task.command.arguments[0]));
             if (write.request.findsExtras && write.request.extrasProblem)
                 return task.fail("Refused", formats::joinWarnings(write.request.extrasProblem, warning));
             runWriteCommand(task, std::move(write));

@@ -3,6 +3,7 @@
 #include "base/path.h"
 #include "formats/folder.h"
 #include "shell/consent.h"
+#include "shell/server_changes.h"
 #include "shell/subtrees.h"
 #include "shell/value_file.h"
 #include "subtrees/protection.h"
@@ -173,6 +174,7 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
     if (task.command.has("delete")) options.mayDelete = allowEveryFile;
     const auto report = formats::writeFolder(folder, source, options);
     if (!report) return report.error();
+    const Sentence warning = dryRun ? Sentence() : rememberExport(task.environment, folder, source, *report);
 
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
     Verdict verdict;
@@ -181,6 +183,7 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
     Outcome outcome = omissionsOutcome(source, verdict);
     if (differs && !replaces) outcome.err += "To replace the files that differ, use -f.\n";
     outcome.err += folderWarnings(task, *report);
+    if (warning) outcome.err += warning.english() + "\n";
 
     if (!task.json) {
         for (const std::string& file : report->created)

@@ -147,7 +147,7 @@ constexpr Spec kSpecs[] = {
     {Verb::Import, "import",
      "[-f] [-n] [--delete] [--yes] [--keep-acls|--replace-acls] [--prefer-acl source|parent] [--no-check] "
      "[--no-counters|--all-counters] "
-     "[--erase-indexes] file|folder [path]",
+     "[--overwrite-newer] [--erase-indexes] file|folder [path]",
      "Create the znodes of an export file or a folder, at their original path or at the given one, which is "
      "required if the export has another chroot. If an export contains that path, only that part is imported. A path that ends with a slash is the parent. -f "
      "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --delete deletes the "
@@ -155,8 +155,10 @@ constexpr Spec kSpecs[] = {
      "ACLs, --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones (parent, for a promotion). "
      "--no-check allows invalid values (for an exact restore), and writes that may exceed a quota or the request limit. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes. "
+     "--overwrite-newer also overwrites or deletes the znodes that have changed since a folder was exported. "
      "--erase-indexes allows removing replicas from a Solr collection.",
-     "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters erase-indexes",
+     "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters overwrite-newer "
+     "erase-indexes",
      1, 2, false},
     {Verb::Replace, "replace", "[-n] [-i] [-regex] [--secrets] [--no-check] [--yes] [--erase-indexes] path old new",
      "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "

@@ -69,6 +69,8 @@ struct Environment {
     // If set, the checks read through this client. The console treats the runner's reads as seen by the user.
     client::Client* checkingClient = nullptr;
     bool isZkCli = false; // If true, Apache's commands keep the defaults of its zkCli.sh.
+    // The directory in which export and import remember folders (server_changes.h). It may be empty.
+    std::string folderRecords = {};
 };
 
 struct Runner {

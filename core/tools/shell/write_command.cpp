@@ -3,6 +3,7 @@
 #include "plan/executor.h"
 #include "shell/decoding.h"
 #include "shell/objections.h"
+#include "shell/server_changes.h"
 #include "shell/subtrees.h"
 #include "values/validity.h"
 
@@ -61,20 +62,49 @@ Outcome checkedOutcome(const Task& task, const WriteCommand& write, const plan::
 }
 
 void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>& write,
-                    const std::shared_ptr<const plan::Plan>& plan) {
+                    const std::shared_ptr<const plan::Plan>& plan,
+                    const std::shared_ptr<const ExportRecord>& known = {}) {
     if (task.command.has("delete") && plan->extrasProblem) return task.fail("Refused", plan->extrasProblem);
     if (plan->needsAclChoice()) return task.fail("Refused", aclConflictMessage(*plan));
 
-    const auto report = [task, write, plan](const std::shared_ptr<const plan::Executor>& executor) {
+    const auto report = [=](const std::shared_ptr<const plan::Executor>& executor) {
         offload(
             task,
-            [task, write, plan, executor] { return checkedOutcome(task, *write, *plan, executor.get()); },
+            [=] {
+                Outcome outcome = checkedOutcome(task, *write, *plan, executor.get());
+                if (known && executor)
+                    if (const Sentence warning = rememberImport(task.environment, *known, *executor))
+                        outcome.err += warning.english() + "\n";
+                return outcome;
+            },
             task.finish);
     };
     if (task.command.has("n")) return report(nullptr);
 
     requireEachConsent(task, objectionsTo(task, *write, *plan),
                        [=] { applyPlan(task, plan, nullptr, report); });
+}
+
+// An import that neither overwrites nor deletes can do without a damaged record.
+void importFolder(const Task& task, const std::shared_ptr<const WriteCommand>& write,
+                  const std::shared_ptr<plan::Plan>& plan) {
+    offload(
+        task,
+        [=] {
+            auto known = findExportRecord(task.environment, write->folder, write->targets.front(), *plan);
+            if (known) keepServerChanges(task.command, *plan, known->record);
+            return known;
+        },
+        [=](Result<ExportRecord> known) {
+            if (known)
+                return applyAndReport(task, write, plan, std::make_shared<ExportRecord>(std::move(*known)));
+
+            const bool destroys = plan->summary.changes + plan->summary.deletes > 0;
+            if (!destroys || task.command.has(kOverwriteNewerOption))
+                return applyAndReport(task, write, plan);
+            task.fail("Refused",
+                      Core::tr("%1 To import the folder anyway, add --overwrite-newer.", known.error()));
+        });
 }
 
 } // namespace
@@ -113,7 +143,10 @@ void runWriteCommand(const Task& task, WriteCommand given) {
                         if (!plan) return failAt(task, plan.error().path, plan.error().error);
                         addOwnDigests(*plan, task.environment.identities);
                         selectRows(task.command, *plan);
-                        applyAndReport(task, write, std::make_shared<const plan::Plan>(std::move(*plan)));
+
+                        const auto selected = std::make_shared<plan::Plan>(std::move(*plan));
+                        if (write->source.isFolder) return importFolder(task, write, selected);
+                        applyAndReport(task, write, selected);
                     });
 }
 

@@ -26,6 +26,7 @@ struct WriteCommand {
     std::map<std::string, std::string> changedLines = {}; // For replace -n, it has the text for each path.
     std::size_t unsearched = 0;  // For replace, these znodes of `source.leftOut` could not be read.
     bool isPartOfExport = false; // For import, it is true if the file also has the ancestors of the source.
+    std::string folder = {};     // For the import of a folder, this is its absolute path.
 };
 
 // Gives the result of plan::planWrite() for a WriteCommand the selection that the command's options imply,

@@ -8,6 +8,7 @@
 #include "plan/messages.h"
 #include "plan/temporary_identity.h"
 #include "shell/print.h"
+#include "shell/server_changes.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
 #include "subtrees/root_index.h"
@@ -79,7 +80,7 @@ class WriteReport {
         // A value that has been deleted needs no replacement, but a copy lacks it.
         const std::size_t harmless = task_.command.spec->verb == Verb::Replace ? vanished_ : 0;
         const bool lacksZnodes = skipped_.count > harmless || source_.leftOut > write_.unsearched;
-        if (isUnfinished || failed_.count > 0 || lacksZnodes || keepsUnreadable_)
+        if (isUnfinished || failed_.count > 0 || lacksZnodes || keepsUnreadable_ || keepsNewer_)
             made.setFound(Sentence::data("incomplete"));
 
         if (dryRun_ && (unknown_.count > 0 || plan_.summary.mayExceedLimit)) cannotTell("unpredictable");
@@ -193,6 +194,8 @@ class WriteReport {
             ++unchanged_;
         else if (row.skip != plan::Skip::None)
             addSkipped(row, skipKind(row.skip), describe(row.skip).english());
+        else if (keepsServerChange(row))
+            addServerChange(row);
         else if (row.action == plan::Action::Change)
             addUnselectedChange(row);
         else if (row.action == plan::Action::Create)
@@ -238,6 +241,11 @@ class WriteReport {
     void noteCaution(const plan::Row& row) {
         if (row.caution == plan::Caution::None) return;
         valueWarnings_ += fmt::format("Warning: {}: {}.\n", row.path, describe(row.caution).english());
+    }
+
+    void addServerChange(const plan::Row& row) {
+        keepsNewer_ = true;
+        addSkipped(row, "newer", describe(row.caution).english());
     }
 
     void addUnselectedChange(const plan::Row& row) {
@@ -297,6 +305,9 @@ class WriteReport {
         if (write_.search && write_.search->hasOmission(values::kSecretsOmission))
             lines.push_back(write_.search->remedy());
         if (needsForce_) lines.push_back(Core::tr("To overwrite the znodes that differ, use -f."));
+        if (keepsNewer_)
+            lines.push_back(Core::tr("To discard the changes that were made on the server since the export, "
+                                     "add --overwrite-newer."));
         if (!isUnfinished) return lines;
 
         if (task_.command.spec->verb == Verb::Replace)
@@ -389,6 +400,7 @@ class WriteReport {
     std::set<std::string> rejectedSchemes_; // The schemes in the ACLs that the server has rejected.
     std::string text_, accessWarnings_, valueWarnings_;
     bool keepsUnreadable_ = false; // True if --delete has spared a znode that it cannot read.
+    bool keepsNewer_ = false;      // True if a change on the server was neither overwritten nor deleted.
     bool needsForce_ = false;      // True if a znode was skipped that -f would overwrite.
 };
 

@@ -82,24 +82,12 @@ void ImportReview::planFor(SubtreeContents contents, const QString& status) {
 
 void ImportReview::planUpload(SubtreeContents contents, const QString& status) {
     KnownFolders* const folders = &KnownFolders::of(*session());
-    const Operation operation{{Journal::Kind::Import, request().source.toStdString()}, request().roots};
     editRequest().title = Review::tr("Upload to %1");
-    editRequest().operation = operation;
-    editRequest().record = [folders, operation, name = file_](Journal& journal, const RunResult& result,
-                                                              plan::Steps steps) {
-        Revisions written;
-        for (const plan::Step& step : steps)
-            if (step.after) written[step.path] = *step.after;
-        folders->update(name, operation.roots.front(),
-                        [upload = result.executor, written](const auto& record) {
-                            return zk::formats::recordAfterUpload(record, *upload, written);
-                        });
-        recorderOf(operation)(journal, result, std::move(steps));
-    };
+    folders->recordUploads(editRequest(), file_, zk::formats::recordAfterUpload);
 
     const auto held = std::make_shared<SubtreeContents>(std::move(contents));
     folders->load(
-        file_, operation.roots.front(), attempt(), [this, held, status](KnownFolders::Record record) {
+        file_, request().roots.front(), attempt(), [this, held, status](KnownFolders::Record record) {
             isUnknownFolder_ = record.empty();
             editRequest().adjust = [agreed = std::make_shared<const KnownFolders::Record>(std::move(record))](
                                        plan::Plan& made) { zk::formats::markServerChanges(made, *agreed); };

@@ -3,6 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/review.h"
 #include "ui/changes/models/session_models.h"
 
 #include <QFileInfo>
@@ -93,6 +94,22 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
         if (const auto saved = store.save(link, next(before ? *before : Record())); !saved)
             failed(saved.error());
     });
+}
+
+void KnownFolders::recordUploads(ReviewRequest& request, const QString& folder, const AfterUpload& next) {
+    const Operation operation{{Journal::Kind::Import, request.source.toStdString()}, request.roots};
+    request.operation = operation;
+    request.record = [this, operation, folder, next](Journal& journal, const RunResult& result,
+                                                     plan::Steps steps) {
+        Revisions written;
+        for (const plan::Step& step : steps)
+            if (step.after) written[step.path] = *step.after;
+        update(folder, operation.roots.front(),
+               [next, upload = result.executor, written](const Record& record) {
+                   return next(record, *upload, written);
+               });
+        recorderOf(operation)(journal, result, std::move(steps));
+    };
 }
 
 void KnownFolders::noteUndo(const zk::undo::Change& change, const zk::plan::Steps& undo) {

@@ -9,6 +9,8 @@
 
 namespace viv {
 
+struct ReviewRequest;
+
 class KnownFolders : public QObject {
     Q_OBJECT
 
@@ -34,6 +36,10 @@ class KnownFolders : public QObject {
               std::function<void(Record)> done);
     // Replaces a record with the result of `change`, which runs in the background.
     void update(const QString& folder, const std::string& znode, std::function<Record(const Record&)> change);
+    using AfterUpload = std::function<Record(const Record& before, const zk::plan::Executor& upload,
+                                             const zk::writes::Revisions& written)>;
+    // Makes the review of an upload replace the folder's record with the result of `next` after each run.
+    void recordUploads(ReviewRequest& request, const QString& folder, const AfterUpload& next);
     // If the change was the upload of a known folder, updates that record. `undo` has the steps of its undo.
     void noteUndo(const zk::undo::Change& change, const zk::plan::Steps& undo);
 

@@ -9,6 +9,7 @@
 #include "ui/common/views/keeps_focus.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
+#include "ui/shell/models/folder_import_review.h"
 #include "ui/shell/views/transcript.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
@@ -348,7 +349,11 @@ void ShellPanel::previewWrite(const std::shared_ptr<zk::shell::WriteCommand>& wr
         plan::planWrite(client, write->request, std::move(options), std::move(done));
     };
     request.adjust = std::bind_front(zk::shell::selectRows, command);
-    offerReview([this, request] { return openReview(browser_->tree(), request); });
+    offerReview([this, request, write] {
+        if (!write->source.isFolder) return openReview(browser_->tree(), request);
+        return openReview(browser_->tree(),
+                          std::make_unique<FolderImportReview>(*browser_->session(), request, *write));
+    });
 }
 
 void ShellPanel::previewDownload(const std::string& root, const QString& folder) {

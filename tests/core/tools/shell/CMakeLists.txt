@@ -4,5 +4,5 @@ zk_test(shell
   DEPENDS shell)
 zk_test(shell_writes
   SOURCES consent_test.cpp copy_test.cpp export_test.cpp folder_acls_test.cpp folder_records_test.cpp mirror_test.cpp
-          replace_test.cpp
+          replace_test.cpp server_changes_test.cpp
   DEPENDS shell sim)

@@ -1,0 +1,86 @@
+// The import of a folder keeps what has changed on the server since the export.
+#include "simulated_shell.h"
+#include "tests/seeds.h"
+
+namespace zk::shell {
+namespace {
+
+struct ShellWithExport : SimulatedShell {
+    ShellWithExport() {
+        environment.folderRecords = pathText(directory / "records");
+        for (const std::string name : {"always", "0", "1", "2", "3"})
+            run("create -p /app/dir/" + name + " first");
+        run("export -format folder /app @/conf");
+    }
+};
+
+TEST(ServerChanges, AnImportAppliesTheEditsAndKeepsTheServersChanges) {
+    zk::test::forEachSeed([](std::uint64_t seed) {
+        ShellWithExport shell;
+        std::mt19937_64 random(seed);
+        std::set<std::string> changed;
+
+        for (int round = 0; round < 10; ++round) {
+            const std::string name = "/" + std::to_string(random() % 6), path = "/app/dir" + name;
+            const std::string value = std::to_string(round);
+            const auto sides = random() % 4;
+            const bool inFolder = sides != 0, onServer = sides < 2, deletesFile = random() % 3 == 0;
+            if (inFolder) shell.writeFile("conf/dir" + name, value);
+            if (inFolder && deletesFile) std::filesystem::remove(shell.directory / ("conf/dir" + name));
+            if (onServer) shell.asOther((shell.find(path) ? "set " : "create ") + path + " hotfix");
+            if (onServer) changed.insert(name);
+
+            auto expected = shell.values("/app/dir");
+            if (!changed.contains(name)) expected[name] = value;
+            if (!changed.contains(name) && deletesFile) expected.erase(name);
+            shell.run(random() % 2 == 0 ? "import -f --delete @/conf /app"
+                                        : "import -f --delete @/conf/dir /app/dir",
+                      changed.empty() ? kStatusOk : kStatusFailed);
+            ASSERT_EQ(shell.values("/app/dir"), expected) << "round " << round;
+        }
+
+        shell.run("import -f --delete --overwrite-newer @/conf /app");
+        shell.run("diff /app file:@/conf");
+        shell.writeFile("conf/dir/0", "last");
+        shell.run("import -f @/conf /app");
+    });
+}
+
+TEST(ServerChanges, AreReportedWithTheOptionThatDiscardsThem) {
+    ShellWithExport shell;
+    shell.asOther("set /app/dir/0 hotfix");
+    for (const std::string options : {"-n", "", "--json"}) {
+        const std::string output = shell.run("import -f @/conf /app " + options, kStatusFailed);
+        EXPECT_TRUE(mentions(output, options == "--json" ? "\"newer\"" : "0: it has changed on the server"));
+        EXPECT_TRUE(mentions(output, "add --overwrite-newer"));
+    }
+
+    shell.run("export -f -format folder /app @/conf");
+    shell.writeFile("conf/dir/0", "edited");
+    shell.run("import -f @/conf /app");
+}
+
+TEST(ServerChanges, PreventNeitherARestoreNorAnImportElsewhere) {
+    ShellWithExport shell;
+    shell.run("deleteall /app/dir");
+    shell.run("import @/conf /app");
+
+    for (const std::string value : {"one", "two"}) {
+        shell.run("import -f @/conf /copy");
+        shell.asOther("set /copy/dir/0 " + value);
+    }
+}
+
+TEST(ServerChanges, ADamagedRecordPreventsOverwriting) {
+    ShellWithExport shell;
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(shell.directory / "records"))
+        if (entry.is_regular_file()) std::ofstream(entry.path()) << "damaged";
+
+    shell.asOther("set /app/dir/0 hotfix");
+    EXPECT_TRUE(mentions(shell.run("import -f @/conf /app", kStatusFailed), "is damaged"));
+    EXPECT_EQ(shell.values("/app/dir").at("/0"), "hotfix");
+    shell.run("import -f --overwrite-newer @/conf /app");
+}
+
+} // namespace
+} // namespace zk::shell
