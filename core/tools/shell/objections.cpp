@@ -4,6 +4,7 @@
 #include "plan/messages.h"
 #include "plan/replica_loss.h"
 #include "plan/server_limits.h"
+#include "summary/secret_ranges.h"
 #include "summary/secrets.h"
 #include "tree/path.h"
 #include "values/content.h"
@@ -149,8 +150,7 @@ Objection objectionToUnknownAcls(const Task& task, const WriteCommand& write, co
 
 bool containsSecret(const plan::Row& row) {
     const std::string text = values::contentOf(row.path, row.value().value_or(""), {}).bytes;
-    if (text.empty() || summary::isFlagValue(text)) return false;
-    return summary::isSecretZnode(row.path) || summary::withoutSecrets(text) != text;
+    return summary::isWholeValueSecret(row.path, text) || summary::withoutSecrets(text) != text;
 }
 
 // A script that always has --keep-acls would otherwise publish each secret that is added to its source.

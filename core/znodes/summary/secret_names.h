@@ -12,7 +12,8 @@ namespace zk::summary {
 // What a name implies about its value.
 enum class Secrecy {
     None,
-    Possible, // A name such as "auth" also labels sections and modes, so the value decides.
+    IfGenerated, // A name such as "stripe_key" also labels IDs, so only a random-looking value is a secret.
+    Possible,    // A name such as "auth" also labels sections and modes, so the value decides.
     Certain,
 };
 
@@ -24,6 +25,14 @@ bool namesListOfSecrets(std::string_view name);
 Secrecy secrecyOfEntry(std::string_view name);
 // Returns true if this is a secret when it is the value of a name with that secrecy.
 bool isSecretValue(std::string_view value, Secrecy secrecy);
+
+// Returns the length of the prefix, such as "sk_live_", if the word starts like a token of a well-known
+// service. Otherwise returns 0.
+std::size_t tokenPrefixLength(std::string_view word);
+
+// Returns the text with its Chinese words for a secret in English, or nothing if it has none. Other Chinese
+// characters become letters, so that they are part of a name. Every byte keeps its offset.
+std::optional<std::string> withEnglishSecretWords(std::string_view text);
 
 // Returns true if the name is an English word such as "password", which may also appear in a sentence.
 bool isProseWord(std::string_view name);

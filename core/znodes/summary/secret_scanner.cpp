@@ -20,6 +20,9 @@ constexpr std::string_view kNamingDirectives[] = {
 constexpr std::string_view kWebKeySecrets[] = {"k", "d", "p", "q", "dp", "dq", "qi", "oth"};
 constexpr std::string_view kGoNetworks[] = {"@tcp(", "@tcp4(", "@tcp6(", "@unix("};
 
+// Only this much of a value decides whether it is a secret.
+constexpr std::size_t kDecidingBytes = 64;
+
 // Describes the start of a line, before its first word.
 struct Line {
     std::size_t firstWord = std::string_view::npos, column = 0;
@@ -71,7 +74,6 @@ class SecretScanner {
     std::string_view textOf(const Word& word) const { return text_.between(word.start, word.end); }
 
     void mask(SecretRange range, Secrecy secrecy = Secrecy::Certain) {
-        constexpr std::size_t kDecidingBytes = 64;
         const std::size_t end = std::min(range.end, range.start + kDecidingBytes);
         if (!isSecretValue(text_.between(range.start, end), secrecy)) return;
 
@@ -177,6 +179,7 @@ class SecretScanner {
                         (name == "name" || name == "key" || (namesElement_ && text_.has(word.end, ":")));
         if (name.ends_with("LoginModule")) sawLoginModule_ = true;
 
+        maskKnownToken(word);
         if (text_.has(word.end, "://")) return maskUrlPassword(word.end + 3, ':', name.starts_with("redis"));
         // Oracle's URLs have the form jdbc:oracle:DRIVER:user/password@host.
         if (text_.has(word.start, "jdbc:oracle:")) return maskUrlPassword(word.end, '/');
@@ -340,6 +343,9 @@ class SecretScanner {
         const bool isStructure = text_.hasAny(start, "{[");
         if (secrecy == Secrecy::Possible && (isStructure || !isSecretValue(wordsFrom(start), secrecy)))
             return start;
+        if (secrecy == Secrecy::IfGenerated &&
+            !isSecretValue(text_.between(start, start + kDecidingBytes), secrecy))
+            return start;
 
         if (stops == "\r\n" && text_.opensNothing(start)) {
             mask({start, text_.endOfUnquoted(start, stops)});
@@ -477,6 +483,16 @@ class SecretScanner {
 
     // Secrets without a name.
 
+    // The prefix stays visible, so that firstMaskedLine() recognises the mask after it.
+    void maskKnownToken(const Word& word) {
+        constexpr std::size_t kMinLength = 14;
+        const bool precedesMask = text_[word.end] == '*' && text_[word.end + 2] == '*';
+        if (word.end - word.start < kMinLength && !precedesMask) return;
+
+        if (const std::size_t prefix = tokenPrefixLength(textOf(word)); prefix > 0)
+            mask({word.start + prefix, word.end + (precedesMask ? kMask.size() : 0)});
+    }
+
     void maskPrivateKey(std::size_t label) {
         constexpr std::string_view kEnding = "PRIVATE KEY-----";
         const std::size_t found = text_.between(label, label + 2 * kEnding.size()).find(kEnding);
@@ -583,7 +599,22 @@ class SecretScanner {
 } // namespace
 
 std::vector<SecretRange> scanForSecrets(std::string_view text) {
-    return SecretScanner(text).scan();
+    std::vector<SecretRange> secrets = SecretScanner(text).scan();
+    const std::optional<std::string> english = withEnglishSecretWords(text);
+    if (!english) return secrets;
+
+    // The replacement of one character may be several, but a range must not divide it.
+    const auto continuesCharacter = [text](std::size_t at) {
+        return at > 0 && at < text.size() && (static_cast<unsigned char>(text[at]) & 0xC0) == 0x80;
+    };
+    for (SecretRange secret : SecretScanner(*english).scan()) {
+        while (continuesCharacter(secret.start))
+            ++secret.start;
+        while (continuesCharacter(secret.end))
+            ++secret.end;
+        secrets.push_back(secret);
+    }
+    return secrets;
 }
 
 } // namespace zk::summary

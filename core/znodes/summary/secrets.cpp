@@ -98,6 +98,16 @@ std::vector<SecretRange> findEncodedSecrets(std::string_view line, int levels) {
     return secrets;
 }
 
+Secrecy secrecyOfZnode(std::string_view path) {
+    const std::string name = acts::decodedName(path.substr(path.rfind('/') + 1));
+    if (std::ranges::any_of(kDubboRuleSuffixes, [&name](auto suffix) { return name.ends_with(suffix); }))
+        return Secrecy::None;
+
+    // A URL may mention a secret in any parameter, but its value is an ordinary one.
+    if (name.find("://") != std::string::npos) return Secrecy::None;
+    return std::max(secrecyOf(name), secrecyOf(withEnglishSecretWords(name).value_or("")));
+}
+
 } // namespace
 
 std::vector<SecretRange> secretRanges(std::string_view text) {
@@ -111,7 +121,9 @@ std::vector<SecretRange> secretRanges(std::string_view text) {
 }
 
 bool isWholeValueSecret(std::string_view path, std::string_view text) {
-    return !text.empty() && isSecretZnode(path) && !isFlagValue(trimmed(text));
+    const Secrecy secrecy = secrecyOfZnode(path);
+    if (text.empty() || secrecy == Secrecy::Possible) return false;
+    return isSecretValue(text, secrecy) && !isFlagValue(trimmed(text));
 }
 
 std::vector<SecretRange> secretRangesOfValue(std::string_view path, std::string_view text) {
@@ -152,12 +164,7 @@ std::optional<std::size_t> firstMaskedLine(std::string_view text) {
 }
 
 bool isSecretZnode(std::string_view path) {
-    const std::string name = acts::decodedName(path.substr(path.rfind('/') + 1));
-    if (std::ranges::any_of(kDubboRuleSuffixes, [&name](auto suffix) { return name.ends_with(suffix); }))
-        return false;
-
-    // A URL may mention a secret in any parameter, but its value is an ordinary one.
-    return name.find("://") == std::string::npos && secrecyOf(name) == Secrecy::Certain;
+    return secrecyOfZnode(path) == Secrecy::Certain;
 }
 
 bool isFlagValue(std::string_view value) {

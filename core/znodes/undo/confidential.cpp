@@ -3,6 +3,7 @@
 #include "base/base64.h"
 #include "subtrees/subtree_reading.h"
 #include "subtrees/walk.h"
+#include "summary/secret_ranges.h"
 #include "summary/secrets.h"
 #include "values/content.h"
 
@@ -27,6 +28,7 @@ bool hasSecretInBase64(std::string text) {
 
 bool mayHaveSecret(const std::string& path, const std::string& value) {
     if (summary::isSecretZnode(path)) return !summary::isFlagValue(value);
+    if (summary::isWholeValueSecret(path, value)) return true;
 
     values::Content content = values::contentOf(path, value, nullptr);
     if (!content.isText || content.problem) return value.size() > kLongestNumberBytes;

@@ -2,6 +2,7 @@
 
 #include "lines/line_diff.h"
 #include "queries/search_scope.h"
+#include "summary/secret_ranges.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/subtree_reader.h"
@@ -27,7 +28,7 @@ static PathSet possiblyReplacedIn(const std::vector<RunResult>& runs) {
 
 static bool changesSecret(const std::string& path, std::string_view before, std::string_view after) {
     const DisplayText from{std::string(before)}, to{std::string(after)};
-    return zk::summary::isSecretZnode(path) ||
+    return zk::summary::isWholeValueSecret(path, before) || zk::summary::isWholeValueSecret(path, after) ||
            maskedPartsOf(from.revealed, from.masked) != maskedPartsOf(to.revealed, to.masked);
 }
 

@@ -1,5 +1,6 @@
 #include "ui/changes/models/source_review.h"
 
+#include "summary/secret_ranges.h"
 #include "summary/secrets.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
@@ -13,8 +14,7 @@ static bool seemsToHaveSecret(const plan::Wanted& znode) {
     if (!znode.value || !*znode.value) return false;
 
     const std::string& bytes = **znode.value;
-    if (bytes.empty() || zk::summary::isFlagValue(bytes)) return false;
-    return zk::summary::isSecretZnode(znode.path) || zk::summary::withoutSecrets(bytes) != bytes;
+    return zk::summary::isWholeValueSecret(znode.path, bytes) || zk::summary::withoutSecrets(bytes) != bytes;
 }
 
 std::vector<Review::Option> SourceReview::options() {

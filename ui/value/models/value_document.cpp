@@ -88,7 +88,7 @@ zk::codecs::Detected detectCodecs(std::string_view bytes, std::string_view path,
 Reading readingOfDetected(const zk::codecs::Detected& detected, std::string_view path,
                           const ReadingChoice& chosen = {}) {
     Reading reading{detected.chain};
-    reading.isSecret = zk::summary::isSecretZnode(path);
+    reading.isSecret = zk::summary::isSecretZnode(path) || zk::summary::isWholeValueSecret(path, detected.content);
     reading.face = chosen.face.value_or(Face::Text);
     if (reading.codecs.format != nullptr) return reading;
 

@@ -78,7 +78,8 @@ const Notation kNotations[] = {
     {"url=Protocol=SHOW;AccountKey=HIDE;Suffix=SHOW", "+/="}};
 
 const std::string kNames[] = {"password",       "db.password",   "DB_PASS", "apiKey",
-                              "encryption.key", "client-secret", "DB_PW",   "bindpw"};
+                              "encryption.key", "client-secret", "DB_PW",   "bindpw",
+                              "数据库密码",     "db.口令",       "API密钥", "访问令牌"};
 
 const std::string kHarmless[] = {"host=SHOW",
                                  "port: SHOW",
@@ -106,6 +107,47 @@ std::string randomSetting(Rng& random) {
         secret += {notation.punctuation[random.below(notation.punctuation.size())], 'Z'};
     return substituted(substituted(notation.text, "NAME", kNames[random.below(std::size(kNames))]), "HIDE",
                        secret);
+}
+
+TEST(SecretNotations, ChineseNamesFollowTheSameRules) {
+    EXPECT_EQ(withoutSecrets("用户：张三\n密码：芝麻开门\n"), "用户：张三\n密码：***\n");
+    EXPECT_EQ(withoutSecrets(R"(\u5bc6\u7801=hunter2)"), R"(\u5bc6\u7801=***)");
+    EXPECT_TRUE(isSecretZnode("/配置/数据库密码"));
+    EXPECT_FALSE(isSecretZnode("/配置/密码长度"));
+
+    for (const std::string text : {"密码长度=8", "令牌有效期: 30", "密钥文件=/etc/key", "令牌桶容量=100",
+                                   "# 请定期修改密码。\n端口=2181"})
+        EXPECT_EQ(withoutSecrets(text), text);
+}
+
+TEST(SecretNotations, TheValueDecidesAboutANameThatEndsWithKey) {
+    const std::string generated[] = {"9f86d081884c7d659a2feaa0c55ad015",
+                                     "q8Zr+T1vXk/3mWb7LpN0aA==", "550e8400-e29b-41d4-a716-446655440000"};
+    for (const std::string notation : {"NAME=VALUE", "NAME: 'VALUE'", R"({"NAME": "VALUE"})",
+                                       "<NAME>VALUE</NAME>", "- name: NAME\n  value: VALUE"}) {
+        const auto isMasked = [&notation](const std::string& name, const std::string& value) {
+            const std::string text = substituted(substituted(notation, "NAME", name), "VALUE", value);
+            return withoutSecrets(text).find(value) == std::string::npos;
+        };
+
+        for (const std::string& value : generated) {
+            for (const char* name : {"stripe_key", "MAILGUN_KEY", "weatherKey"})
+                EXPECT_TRUE(isMasked(name, value)) << notation << name << value;
+            for (const char* name : {"partition_key", "sortKey", "cache.key.prefix", "key", "monkey"})
+                EXPECT_FALSE(isMasked(name, value)) << notation << name << value;
+        }
+        for (const char* value :
+             {"orders", "customer_account_id_v2", "customerAccountId2", "/etc/ssl/shop-2024.key"})
+            EXPECT_FALSE(isMasked("lookup_key", value)) << notation << value;
+        EXPECT_TRUE(isMasked("billing", "sk_live_example")) << notation;
+    }
+
+    for (const std::string& text : {"stripe_key=" + generated[0], std::string("billing=sk_live_example")})
+        EXPECT_EQ(firstMaskedLine(withoutSecrets(text)), 1U) << text;
+
+    EXPECT_TRUE(isWholeValueSecret("/app/stripe_key", generated[0]));
+    EXPECT_FALSE(isWholeValueSecret("/app/stripe_key", "orders"));
+    EXPECT_FALSE(isWholeValueSecret("/app/partition_key", generated[0]));
 }
 
 TEST(SecretNotations, RandomSecretsAreMaskedAndCountedAndNothingElseIs) {
