@@ -96,6 +96,7 @@ ChildSortKey ChildrenModel::sortKeyOf(const ChildRow& child) const {
     if (!child.stat) return {};
     if (sortColumn_ == Size) return {child.stat->dataLength};
     if (sortColumn_ == Modified) return {child.stat->mzxid.value};
+    if (child.stat->dataLength > kReadBytes) return {child.stat->dataLength};
     return {0, isSortedByValue(child) ? lineOf(child).toStdString() : std::string()};
 }
 
@@ -363,37 +364,45 @@ void ChildrenModel::readVisibleRows() {
     }
 }
 
-// Reads the rows whose sort keys are unknown. If there are none, it sorts the rows.
+// Reads the rows whose sort keys are unknown. If there are none, it sorts the rows. Small values are read
+// with their stats. The others follow in batches, which limit the memory for values that wait to be decoded.
 void ChildrenModel::continueSort() {
     if (sortColumn_ == Name || sortReads_ > 0 || !receiver_ || !session_) return;
 
-    ChildRows wanted;
-    int failed = 0;
+    ChildRows withoutStat, batch;
+    std::size_t batchBytes = 0;
+    unread_ = 0;
     for (const Child& child : rows_) {
-        if (child->needsStat || (child->needsValue && isSortedByValue(*child)))
-            wanted.push_back(child);
-        else if (child->hasFailed)
-            ++failed;
+        const bool lacksValue = child->needsValue && isSortedByValue(*child);
+        unread_ += child->needsStat || lacksValue || child->hasFailed;
+        if (child->needsStat) {
+            withoutStat.push_back(child);
+        } else if (lacksValue && batchBytes < kKeptBytes) {
+            batch.push_back(child);
+            batchBytes += std::size_t(child->stat->dataLength);
+        }
     }
 
-    sortReads_ = int(wanted.size());
-    unread_ = sortReads_ + failed;
-    if (!wanted.empty())
-        readForSort(std::move(wanted));
+    constexpr std::int32_t kSmallValueBytes = 4096;
+    if (!withoutStat.empty())
+        readForSort(std::move(withoutStat), kSmallValueBytes);
+    else if (!batch.empty())
+        readForSort(std::move(batch), kReadBytes);
     else if (unsorted_)
         arrange();
     Q_EMIT statusChanged();
 }
 
 // Reads each child, and then calls sortReadEnded() for it. stop() cancels the reads.
-void ChildrenModel::readForSort(ChildRows children) {
+void ChildrenModel::readForSort(ChildRows children, std::int32_t maxValueBytes) {
+    sortReads_ = int(children.size());
     std::vector<std::string> paths;
     for (const Child& child : children)
         paths.push_back(zk::tree::join(path_, child->name));
     sortRows_ = std::make_shared<const ChildRows>(std::move(children));
 
     zk::subtrees::ZnodeReading reading;
-    if (sortColumn_ == Value) reading.maxValueBytes = kSortedBytes;
+    if (sortColumn_ == Value) reading.maxValueBytes = maxValueBytes;
     reading.stopped = [wanted = std::weak_ptr(sortRows_)] { return wanted.expired(); };
     reading.read = guarded(receiver_.get(), [this, most = reading.maxValueBytes](
                                                 std::size_t at, const zk::Result<zk::client::Data>& znode) {
@@ -431,7 +440,7 @@ void ChildrenModel::sortReadEnded(const ChildRow& child) {
 
 bool ChildrenModel::isSortedByValue(const ChildRow& child) const {
     return sortColumn_ == Value && child.stat && child.stat->dataLength > 0 &&
-           child.stat->dataLength <= kSortedBytes;
+           child.stat->dataLength <= kReadBytes;
 }
 
 // Returns true if the child's value must be read, according to its stat.

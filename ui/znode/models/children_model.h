@@ -16,8 +16,8 @@ class ChildrenModel : public TableModel {
 
   public:
     enum Column { Name, Value, Size, Modified, ColumnCount };
-    // Values larger than kReadBytes are not read. Values larger than kSortedBytes sort as if they were empty.
-    static constexpr std::int32_t kReadBytes = 256 * 1024, kSortedBytes = 4096;
+    // Larger values are not read. They sort after all others, by their size.
+    static constexpr std::int32_t kReadBytes = 256 * 1024;
     // More than kListedChildren are listed only after listAll(), and more than kMaxChildren never.
     static constexpr std::int32_t kListedChildren = 100'000, kMaxChildren = 500'000;
     // A znode with more children is opened in the order of names, because other orders read every child.
@@ -105,7 +105,7 @@ class ChildrenModel : public TableModel {
     void endListing(const std::optional<zk::Error>& error = {});
     void readVisibleRows();
     void continueSort();
-    void readForSort(ChildRows children);
+    void readForSort(ChildRows children, std::int32_t maxValueBytes);
     void takeForSort(const Child& child, const zk::Result<zk::client::Data>& znode,
                      std::int32_t maxValueBytes);
     void sortReadEnded(const ChildRow& child);

@@ -60,5 +60,29 @@ TEST(ChildrenRows, FollowADeletionThatLeavesThePzxidUnchangedAsInKeeper) {
     EXPECT_TRUE(QTest::qWaitFor([&] { return rows.rowCount() == 1; }, kPatienceMs));
 }
 
+TEST(ChildrenRows, AreSortedByValuesOfAnySize) {
+    constexpr int kCount = 60; // The values need several batches.
+    FakeDialer dialer;
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        const auto create = [&keeper](std::string path, const std::string& value) {
+            keeper.create(path, value, zk::jute::CreateMode::Persistent, 7, nullptr);
+        };
+        create("/app", "");
+        create("/app/0", std::string(ChildrenModel::kReadBytes + 1, 'a'));
+        for (int number = 1; number <= kCount; ++number)
+            create("/app/" + std::to_string(number),
+                   std::to_string(kCount - number) + std::string(number % 4 == 0 ? 1 : 200'000, ' ') + "x");
+    });
+
+    Session session(dialer, {});
+    ChildrenModel rows;
+    rows.open(&session, "/app");
+    rows.sort(ChildrenModel::Value, Qt::AscendingOrder);
+    rows.reload();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return rows.rowCount() > 0 && !rows.isSorting(); }, kPatienceMs));
+    for (int number = 0; number <= kCount; ++number)
+        EXPECT_EQ(rows.rowOf("/app/" + std::to_string(number)), kCount - number);
+}
+
 } // namespace
 } // namespace viv::test
