@@ -5,6 +5,7 @@
 #include "net/route.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <span>
 
@@ -140,15 +141,19 @@ void readPodStatus(const Json& pod, const Json& container, Instance& instance) {
         instance.problem = net::serverAbsent(Core::tr("pod %1 is not running (%2)", instance.name, phase));
 }
 
-std::uint16_t portVariable(const Json& container, std::initializer_list<std::string_view> names,
-                           std::uint16_t otherwise) {
+// Returns the value of the container's first variable that has one of these names, or an empty string.
+std::string variableOf(const Json& container, std::initializer_list<std::string_view> names) {
     for (const Json& variable : itemsAt(container, "/Config/Env")) {
         const std::string text = textAt(variable, "");
         std::string_view value = text;
-        if (isOneOf(takeUntil(value, '='), names))
-            return parseInteger<std::uint16_t>(value).value_or(otherwise);
+        if (isOneOf(takeUntil(value, '='), names)) return std::string(value);
     }
-    return otherwise;
+    return {};
+}
+
+std::uint16_t portVariable(const Json& container, std::initializer_list<std::string_view> names,
+                           std::uint16_t otherwise) {
+    return parseInteger<std::uint16_t>(variableOf(container, names)).value_or(otherwise);
 }
 
 // Returns the host in "tcp://HOST:PORT" or "ssh://USER@HOST". Other engines run on this machine.
@@ -195,14 +200,19 @@ std::string composeLabel(const Json& container, const std::string& key) {
     return textAt(container, "/Config/Labels/com.docker.compose." + key);
 }
 
+// Returns true if the container publishes a port whenever it runs.
+bool bindsPorts(const Json& container) {
+    boost::system::error_code error;
+    const Json* const ports = container.find_pointer("/HostConfig/PortBindings", error);
+    return ports != nullptr && ports->is_object() && !ports->get_object().empty();
+}
+
 // Returns true for a container that has finished a job, such as creating znodes with the server's image. A
 // server can exit with 0 too, but it has published ports, or the same command as a running container.
 bool isFinishedJob(const Json& container, const Json& all) {
     if (textAt(container, "/State/Status") != "exited" || textAt(container, "/State/ExitCode") != "0")
         return false;
-    boost::system::error_code error;
-    const Json* const ports = container.find_pointer("/HostConfig/PortBindings", error);
-    if (ports != nullptr && ports->is_object() && !ports->get_object().empty()) return false;
+    if (bindsPorts(container)) return false;
     return std::ranges::none_of(itemsAt(all, ""), [&container](const Json& other) {
         return textAt(other, "/State/Status") == "running" &&
                composeLabel(other, "project") == composeLabel(container, "project") &&
@@ -223,9 +233,85 @@ std::string containerName(const Json& container) {
     return name.starts_with('/') ? name.substr(1) : name;
 }
 
-std::string ensembleOfContainer(const Json& container) {
-    const std::string project = composeLabel(container, "project");
-    return project.empty() ? containerName(container) : project;
+// Returns the quorum addresses in the container's list of members. Its own entry may have a wildcard address,
+// for which the other members use one of its names.
+std::set<std::string> quorumAddressesOf(const Json& container) {
+    std::string list = variableOf(container, {"ZOO_SERVERS", "ZOOKEEPER_SERVERS"});
+    std::ranges::replace_if(list, [](char each) { return each == ',' || each == ';' || each == '\n'; }, ' ');
+
+    std::set<std::string> addresses;
+    for (std::string_view entry : listItems(list, ' ')) {
+        entry.remove_prefix(entry.find('=') + 1);
+        const std::string host(takeUntil(entry, ':')), port = ":" + std::string(takeUntil(entry, ':'));
+        if (entry.empty()) continue; // A client address has only one port.
+
+        if (!isWildcard(host))
+            addresses.insert(host + port);
+        else
+            addresses.insert({composeLabel(container, "service") + port, containerName(container) + port,
+                              textAt(container, "/Config/Hostname") + port});
+    }
+    return addresses;
+}
+
+// Returns true if a mounted file, which cannot be read here, may list the members.
+bool mountsConfiguration(const Json& container) {
+    return std::ranges::any_of(itemsAt(container, "/Mounts"), [](const Json& mount) {
+        const std::string path = textAt(mount, "/Destination");
+        const auto has = [&path](std::string_view part) { return path.find(part) != path.npos; };
+        return textAt(mount, "/Type") == "bind" && (has("conf") || has("cfg") || has("/etc/")) &&
+               !isOneOf(path, {"/etc/localtime", "/etc/timezone"}) && !has("secrets");
+    });
+}
+
+// The containers of a project that may form one ensemble.
+struct ServerGroup {
+    std::set<std::string> containers;
+    std::set<std::string> addresses; // Groups that share one of these are the same.
+    bool isServing = false;          // If false, the containers may only be clients with the server's image.
+};
+
+ServerGroup serverGroupOf(const Json& container) {
+    ServerGroup group{{containerName(container)}, quorumAddressesOf(container)};
+    group.isServing = !group.addresses.empty() || bindsPorts(container) ||
+                      textAt(container, "/HostConfig/NetworkMode") == "host";
+    if (group.addresses.empty() && mountsConfiguration(container)) group.addresses = {"unknown"};
+    return group;
+}
+
+// Returns the name of each server's ensemble, by the name of its container. It is that of its project. If a
+// project has several ensembles, each has the name of its first container.
+std::map<std::string, std::string> ensembleNamesOf(const Json& containers) {
+    std::map<std::string, std::vector<ServerGroup>> projects;
+    for (const Json& container : itemsAt(containers, "")) {
+        if (!isMember(container, containers)) continue;
+
+        const std::string project = composeLabel(container, "project");
+        std::vector<ServerGroup>& groups = projects[project.empty() ? containerName(container) : project];
+        ServerGroup joined = serverGroupOf(container);
+        const auto isSeparate = [&joined](const ServerGroup& other) {
+            return std::ranges::none_of(
+                other.addresses, [&](const std::string& each) { return joined.addresses.contains(each); });
+        };
+
+        const auto linked = std::ranges::partition(groups, isSeparate);
+        for (ServerGroup& other : linked) {
+            joined.containers.merge(other.containers);
+            joined.addresses.merge(other.addresses);
+            joined.isServing = joined.isServing || other.isServing;
+        }
+        groups.erase(linked.begin(), linked.end());
+        groups.push_back(std::move(joined));
+    }
+
+    std::map<std::string, std::string> names;
+    for (const auto& [project, groups] : projects) {
+        const bool hasSeveral = std::ranges::count_if(groups, &ServerGroup::isServing) > 1;
+        for (const ServerGroup& group : groups)
+            for (const std::string& container : group.containers)
+                names[container] = hasSeveral ? *group.containers.begin() : project;
+    }
+    return names;
 }
 
 } // namespace
@@ -274,6 +360,7 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
                                               std::string_view endpoint) {
     std::vector<Deployment> all;
     std::set<std::string> running;
+    const std::map<std::string, std::string> names = ensembleNamesOf(containers);
     for (const Json& container : itemsAt(containers, "")) {
         const auto compose = [&](const std::string& key) { return composeLabel(container, key); };
         if (!isMember(container, containers)) continue;
@@ -287,7 +374,7 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
         readContainerPorts(container, engineHostOf(endpoint), instance);
 
         const std::string state = textAt(container, "/State/Status"), project = compose("project");
-        const std::string name = ensembleOfContainer(container);
+        const std::string& name = names.at(instance.name);
         instance.ready =
             state == "running" && isOneOf(textAt(container, "/State/Health/Status"), {"", "healthy"});
         if (state == "running")
@@ -297,7 +384,7 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
                 net::serverAbsent(Core::tr("container %1 is not running (%2)", instance.name, state));
 
         addInstance(all, {platform, name}, instance,
-                    (project.empty() ? "name=" : "label=com.docker.compose.project=") + name);
+                    project.empty() ? "name=" + name : "label=com.docker.compose.project=" + project);
     }
 
     std::erase_if(all, [&](const Deployment& each) { return !running.contains(each.target.name); });
@@ -305,9 +392,10 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
 }
 
 bool isStoppedEnsemble(const Json& containers, const std::string& name) {
+    const std::map<std::string, std::string> names = ensembleNamesOf(containers);
     bool exists = false;
     for (const Json& container : itemsAt(containers, "")) {
-        if (ensembleOfContainer(container) != name || !isMember(container, containers)) continue;
+        if (!isMember(container, containers) || names.at(containerName(container)) != name) continue;
         if (textAt(container, "/State/Status") == "running") return false;
         exists = true;
     }

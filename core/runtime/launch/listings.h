@@ -13,7 +13,8 @@ std::vector<client::Target> contextsIn(const boost::json::value& config);
 // Reads the output of "kubectl get pods". Pods form an ensemble if they have the same owner or operator.
 std::vector<ensemble::Deployment> ensemblesInPods(const boost::json::value& pods, const std::string& context);
 // Reads the output of "container inspect", which Docker and Podman share. Containers form an ensemble if they
-// are in one Compose project and one of them runs. `endpoint` is the URL of the engine, which may be remote.
+// are in one Compose project and one of them runs, unless their variables show that they are separate servers
+// or have separate lists of members. `endpoint` is the URL of the engine, which may be remote.
 std::vector<ensemble::Deployment> ensemblesInContainers(const boost::json::value& containers,
                                                         client::Target::Platform platform,
                                                         std::string_view endpoint);

@@ -99,6 +99,45 @@ TEST(Listings, GroupContainersByProjectAndFindTheirPorts) {
     }
 }
 
+// Returns a container of the project "shop". A job publishes no port.
+boost::json::value composeService(const std::string& name, const std::string& variable = {},
+                                  const std::string& mount = "/data") {
+    const std::string ports = name == "job" ? "" : R"("2181/tcp": [{"HostPort": ""}])";
+    return boost::json::parse(
+        R"({"Name": "/shop-)" + name +
+        R"(-1", "State": {"Status": "running"}, "HostConfig": {"PortBindings": {)" + ports +
+        R"(}}, "Mounts": [{"Type": "bind", "Destination": ")" + mount +
+        R"("}], "Config": {"Image": "zookeeper", "Env": [")" + variable +
+        R"("], "Labels": {"com.docker.compose.project": "shop", "com.docker.compose.service": ")" + name +
+        "\"}}}");
+}
+
+TEST(Listings, TheEnsemblesOfOneProjectAreSeparate) {
+    using Sizes = std::map<std::string, std::size_t>;
+    const auto ensembles = [](const boost::json::array& containers) {
+        Sizes sizes;
+        for (const auto& each : ensemblesInContainers(containers, client::Target::Platform::Docker, "")) {
+            sizes[each.target.name] = each.instances.size();
+            EXPECT_EQ(each.selector, "label=com.docker.compose.project=shop");
+        }
+        return sizes;
+    };
+    const auto a = composeService("a",
+                                  "ZOO_SERVERS=server.1=0.0.0.0:2888:3888;0.0.0.0:2181 server.2=b:2888:3888"),
+               b = composeService("b",
+                                  "ZOO_SERVERS=server.1=a:2888:3888;0.0.0.0:2181 server.2=0.0.0.0:2888:3888"),
+               c = composeService("c", "ZOOKEEPER_SERVERS=0.0.0.0:2888:3888;d:2888:3888"),
+               d = composeService("d", "ZOO_SERVERS=c:2888:3888::1,d:2888:3888::2");
+    const auto e = composeService("e", "", "/conf/zoo.cfg"), f = composeService("f", "", "/conf");
+
+    EXPECT_EQ(ensembles({b, a, composeService("job")}), (Sizes{{"shop", 3}}));
+    EXPECT_EQ(ensembles({e, f}), (Sizes{{"shop", 2}}));
+    EXPECT_EQ(ensembles({d, b, c, a}), (Sizes{{"shop-a-1", 2}, {"shop-c-1", 2}}));
+    EXPECT_EQ(ensembles({a, b, e, f}), (Sizes{{"shop-a-1", 2}, {"shop-e-1", 2}}));
+    EXPECT_EQ(ensembles({composeService("old"), composeService("new")}),
+              (Sizes{{"shop-new-1", 1}, {"shop-old-1", 1}}));
+}
+
 TEST(Listings, AFinishedJobIsNoMemberButAStoppedServerIs) {
     const auto members = [](const std::string& status, const std::string& command, const std::string& ports) {
         const std::string config =
