@@ -1,5 +1,6 @@
 #include "syntax/structured_text.h"
 
+#include "base/parse.h"
 #include "syntax/check.h"
 #include "syntax/json_text.h"
 #include "syntax/xml_text.h"
@@ -28,10 +29,18 @@ bool looksLikeProperties(std::string_view text) {
     return pairs > 0 && pairs == lines;
 }
 
+// Returns true if `value`, which follows the colon of a key, is not a sentence: it is a single word, a quoted
+// string or a collection. It may be empty, because the value can be on the next lines.
+bool isSettingValue(std::string_view value) {
+    value = trimmed(value.substr(0, value.find(" #")));
+    return value.find(' ') == std::string_view::npos || value.find_first_of("\"'[{") == 0;
+}
+
 bool looksLikeYaml(std::string_view text) {
     if (text.starts_with("---")) return canParse(text, Syntax::Yaml);
-    // "key: value" and "- item" in more than one line; else any sentence with a colon would be YAML.
+    // A sentence may have a colon too, so one "key: value" is enough only if its value is that of a setting.
     int marked = 0;
+    bool startsWithSetting = false, hasContent = false;
     for (std::size_t at = 0; at < text.size();) {
         const std::size_t end = std::min(text.find('\n', at), text.size());
         const std::string_view line = text.substr(at, end - at);
@@ -43,8 +52,12 @@ bool looksLikeYaml(std::string_view text) {
                           word.substr(0, colon).find(' ') == std::string_view::npos &&
                           (colon + 1 == word.size() || word[colon + 1] == ' ' || word[colon + 1] == '\r');
         marked += pair || word.starts_with("- ");
+
+        if (hasContent || trimmed(word).empty() || word.starts_with('#')) continue;
+        hasContent = true;
+        startsWithSetting = pair && isSettingValue(word.substr(colon + 1));
     }
-    return marked >= 2 && canParse(text, Syntax::Yaml);
+    return (marked >= 2 || startsWithSetting) && canParse(text, Syntax::Yaml);
 }
 
 std::string withCrLf(std::string_view text) {

@@ -99,5 +99,13 @@ TEST(Syntaxes, AreFoundByWhatTheTextLooksLike) {
     EXPECT_EQ(syntaxOf("", "/x"), Syntax::Plain);
 }
 
+TEST(Syntaxes, OneSettingIsYamlButASentenceIsNot) {
+    for (const char* text : {"port: 8080", "# The pool\r\nsize: 5 # at most\r\n", "hosts: [a, b]", "name: \"a b\"",
+                             "script: |\n  echo done\n"})
+        EXPECT_EQ(syntaxOf(text, "/x"), Syntax::Yaml) << text;
+    for (const char* text : {"Error: the disk is full", "http://host:80", "a:b", "first line\nport: 8080", "- item"})
+        EXPECT_EQ(syntaxOf(text, "/x"), Syntax::Plain) << text;
+}
+
 } // namespace
 } // namespace zk::syntax
