@@ -36,6 +36,15 @@ bool mayBeAheadOfSnapshots(const SyncMark& mark, const HistoryEnd& end) {
     return mark.zxid > lastStored(end) || (mark.isSecond && !mark.isFinal);
 }
 
+// A backup of a running server may read the logs before the second mark. That cannot explain why logs are
+// behind that mark if they are the original ones, or those of a stopped server. The first mark has no zxid if
+// it is invalid, which proves nothing, or if it is from an earlier epoch.
+bool isSecondMarkProof(const SyncMarks& marks, const HistoryEnd& end) {
+    const bool isFromEarlierEpoch = lastStored(end).epoch() < marks.second.zxid.epoch();
+    const bool hasFirstMark = marks.first.exists && (marks.first.zxid != Zxid() || isFromEarlierEpoch);
+    return marks.second.isProof() || (hasFirstMark && marks.first.isProof());
+}
+
 std::vector<LossProof> proofsOfLoss(const LossEvidence& evidence, const HistoryEnd& end, bool isMember) {
     const SyncMarks& marks = evidence.marks;
     const auto missingLogs = [&] {
@@ -53,7 +62,7 @@ std::vector<LossProof> proofsOfLoss(const LossEvidence& evidence, const HistoryE
 
     if (lacksLogDirectory(marks, end) && mayBeAheadOfSnapshots(marks.second, end))
         proofs.push_back({syncMarkPath(marks.snapDir), missingLogs()});
-    else if (marks.second.isProof() && endsBefore(end, marks.secondZxid()))
+    else if (isSecondMarkProof(marks, end) && endsBefore(end, marks.secondZxid()))
         proofs.push_back({syncMarkPath(marks.snapDir), missingRecords(marks.second)});
 
     if (marks.hasSeparateLogsFile && lacksLogDirectory(marks, end))

@@ -224,6 +224,29 @@ TEST(DataLoss, OlderLogsAreALossInACopyOfAStoppedServersDataDirectory) {
     }
 }
 
+TEST(DataLoss, AnEarlierLogDirectoryIsALossInACopyOfARunningServersDataDirectory) {
+    for (const unsigned seed : zk::test::SeedRange(12)) {
+        OperatedServer server(seed, true);
+        server.store.reset();
+
+        // The operator moves the logs, and the server writes more.
+        StoreOptions mistaken = server.options;
+        server.options.dataLogDir = (server.root / "new logs").generic_string();
+        fs::copy(pathOf(mistaken.dataLogDir), pathOf(server.options.dataLogDir), fs::copy_options::recursive);
+        server.store = Store::open(*server.disk, server.options).value();
+        server.write();
+
+        mistaken.dataDir = (server.root / "copy").generic_string();
+        fs::create_directory(pathOf(mistaken.dataDir));
+        fs::copy(pathOf(server.snapDir()), pathOf(mistaken.dataDir) / "version-2");
+
+        const auto refused = Store::open(*server.disk, mistaken);
+        ASSERT_FALSE(refused);
+        acceptLoss(*server.disk, refused.error().sentence().english());
+        EXPECT_TRUE(Store::open(*server.disk, mistaken));
+    }
+}
+
 TEST(DataLoss, AnIncompleteCopyOfAStoppedServerIsALoss) {
     for (const unsigned seed : zk::test::SeedRange(12)) {
         OperatedServer server(seed, seed % 2 == 0);
