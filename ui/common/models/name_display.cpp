@@ -1,6 +1,8 @@
 #include "ui/common/models/name_display.h"
 
 #include "acts/names.h"
+#include "summary/secret_ranges.h"
+#include "summary/secrets.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/table_model.h"
 
@@ -16,9 +18,26 @@ static bool isInvisibleInName(QChar character) {
     return character.isSpace() || character.category() == QChar::Other_Format;
 }
 
+// Masks the secrets in each name that is an encoded URL, and keeps its encoding.
+static std::string withoutUrlSecrets(std::string_view nameOrPath) {
+    std::string result;
+    for (const std::string_view name : zk::splitAt(nameOrPath, '/')) {
+        std::size_t copied = 0;
+        if (name.find('%') != name.npos && zk::acts::decodedName(name).find("://") != name.npos)
+            for (const auto& [start, end] : zk::summary::secretRanges(name)) {
+                result.append(name.substr(copied, start - copied)).append(zk::summary::kMask);
+                copied = end;
+            }
+        result.append(name.substr(copied)).push_back('/');
+    }
+    result.pop_back();
+    return result;
+}
+
 QString displayedName(std::string_view nameOrPath, bool decodes) {
     constexpr int kControlPictures = 0x2400;
-    QString name = decodes ? fromUtf8(zk::acts::decodedName(nameOrPath)) : fromUtf8(nameOrPath);
+    const std::string masked = withoutUrlSecrets(nameOrPath);
+    QString name = fromUtf8(decodes ? zk::acts::decodedName(masked) : masked);
     for (QChar& each : name)
         if (each.unicode() < 0x20) each = QChar(kControlPictures + each.unicode());
 

@@ -1,5 +1,5 @@
-// Displays the names and paths of znodes in the tree and in tables. Names are never masked, because the user
-// must be able to distinguish them. GUI thread only.
+// Displays the names and paths of znodes in the tree and in tables. Only the secrets in URLs are masked,
+// because the user must be able to distinguish the names. GUI thread only.
 #pragma once
 
 #include <QFontMetrics>

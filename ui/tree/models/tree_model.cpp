@@ -210,7 +210,7 @@ QVariant TreeModel::detail(const TreeNode& node, int column) const {
 }
 
 QString TreeModel::toolTip(const TreeNode& node) const {
-    QStringList lines{fromUtf8(node.path())};
+    QStringList lines{displayedName(node.path(), false)};
     if (drafts_.contains(node.path())) lines += tr("has an unsaved edit");
     if (trackingMarks_(node.path(), TrackedRole)) lines += tr("changes in this subtree are tracked");
     if (trackingMarks_(node.path(), UnseenRole)) lines += tr("has tracked changes that you have not seen");

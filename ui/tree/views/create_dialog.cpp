@@ -40,7 +40,8 @@ namespace viv {
 using zk::jute::CreateMode;
 
 // Returns a warning if the name has characters that the user may have pasted without seeing them.
-static QString invisibleCharactersWarning(const QString& name) {
+static QString invisibleCharactersWarning(QString name) {
+    name.replace(u'%', u'_'); // Otherwise the password in an encoded URL would be masked.
     const QString shown = displayedName(name.toStdString(), false);
     if (shown == name) return {};
     if (shown.size() == name.size())

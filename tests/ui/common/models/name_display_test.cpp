@@ -13,6 +13,18 @@
 namespace viv::test {
 namespace {
 
+TEST(DisplayedName, MasksOnlyTheSecretsOfAUrl) {
+    const std::string name =
+        "dubbo%3A%2F%2Fann%3Ahunter2%40host%3A20880%2Fshop%3Fpassword%3Dhunter3%26pid%3D7";
+    EXPECT_EQ(displayedName("/providers/" + name + "/child").toStdString(),
+              "/providers/dubbo://ann:***@host:20880/shop?password=***&pid=7/child");
+    EXPECT_EQ(displayedName(name, false).toStdString(),
+              "dubbo%3A%2F%2Fann%3A***%40host%3A20880%2Fshop%3Fpassword%3D***%26pid%3D7");
+
+    for (const std::string other : {"", "/", "/locks/token=7", "x%3A%2F%2Fhost%3Ftoken%3Dtrue"})
+        EXPECT_EQ(displayedName(other, false).toStdString(), other);
+}
+
 TEST(ElidedPath, NeighboursWithLongPathsLookDifferent) {
     const QFontMetrics metrics{QFont()};
     for (unsigned seed = 0; seed < 200; ++seed) {
