@@ -29,14 +29,13 @@ namespace {
 constexpr int kEventsEveryMs = 100;
 constexpr std::int32_t kCompletedAtMost = 20000; // children that are fetched to complete a path
 
-// Returns the subtree of an export that can replace or delete the files of a folder. For any other command,
+// Returns the subtree of an export that writes a folder, which its review then records. For any other command,
 // and for invalid arguments, which the command reports itself, it returns nothing.
 std::optional<std::string> reviewedDownloadRoot(const zk::shell::Command& command) {
     const bool exportsFolder = command.spec->verb == Verb::Export && command.text("format") == "folder" &&
                                command.arguments.size() == 2 && !command.arguments[1].empty() &&
                                command.arguments[1] != "-";
-    const bool canLoseFiles = (command.has("f") || command.has("delete")) && !command.has("n");
-    if (!exportsFolder || !canLoseFiles) return std::nullopt;
+    if (!exportsFolder || command.has("n")) return std::nullopt;
 
     std::string root = command.arguments[0];
     if (root.size() > 1 && root.ends_with('/')) root.pop_back();

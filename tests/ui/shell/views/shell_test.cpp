@@ -20,6 +20,8 @@
 #include <QTextBlock>
 #include <QTextLayout>
 
+#include <fstream>
+
 namespace viv::test {
 namespace {
 
@@ -241,6 +243,25 @@ TEST_F(ShellWindow, TheHistorySurvivesARestartWithoutSecrets) {
     const QByteArray kept = settings.readAll();
     EXPECT_FALSE(kept.contains("hunter2"));
     EXPECT_FALSE(kept.contains("s3cret"));
+}
+
+TEST_F(ShellWindow, TheImportOfAFolderKeepsChangesOnTheServer) {
+    make("/a");
+    make("/a/edited", "first");
+    make("/a/hotfixed", "first");
+    connectAgain(false);
+    const std::string conf = folder.filePath(QStringLiteral("conf")).toStdString();
+    type(("export -format folder /a '" + conf + "'").c_str());
+    ASSERT_TRUE(applyReview("write") && ready());
+    say("set /a/hotfixed server");
+
+    for (const char* value : {"second", "third"}) {
+        std::ofstream(conf + "/edited") << value;
+        type(("import -f '" + conf + "' /a").c_str());
+        ASSERT_TRUE(applyReview("write") && ready());
+        EXPECT_EQ(bytesOf("/a/edited"), value);
+        EXPECT_EQ(bytesOf("/a/hotfixed"), "server");
+    }
 }
 
 TEST_F(ShellWindow, CpAndImportArePreviewedConfirmedOnProductionAndRecordedForUndo) {
