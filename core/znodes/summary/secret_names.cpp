@@ -120,6 +120,11 @@ bool looksGenerated(std::string_view value) {
     const bool hasDigit = std::ranges::any_of(word, [](char each) { return isDigit(each); });
     if (word.size() < (hasDigit ? kMinLength : kMinLengthWithoutDigits)) return false;
 
+    // A UUID can have long runs of digits.
+    constexpr std::size_t kUuidLength = 36;
+    if (word.size() == kUuidLength && word.find_first_not_of("0123456789abcdefABCDEF-") == word.npos)
+        return true;
+
     std::size_t changes = 0;
     for (std::size_t at = 1; at < word.size(); ++at) {
         const char before = word[at - 1], now = word[at];
