@@ -245,11 +245,12 @@ std::set<std::string> quorumAddressesOf(const Json& container) {
         const std::string host(takeUntil(entry, ':')), port = ":" + std::string(takeUntil(entry, ':'));
         if (entry.empty()) continue; // A client address has only one port.
 
-        if (!isWildcard(host))
-            addresses.insert(host + port);
-        else
-            addresses.insert({composeLabel(container, "service") + port, containerName(container) + port,
-                              textAt(container, "/Config/Hostname") + port});
+        std::vector<std::string> names{host};
+        if (isWildcard(host))
+            names = {composeLabel(container, "service"), containerName(container),
+                     textAt(container, "/Config/Hostname")};
+        for (const std::string& name : names)
+            if (!name.empty()) addresses.insert(name + port);
     }
     return addresses;
 }
