@@ -12,6 +12,7 @@ inline constexpr std::string_view kMask = "***";
 
 // Replaces secrets with kMask: passwords in URLs, private keys in PEM format, and the values of settings with
 // a name such as "ssl.key.password" or "accessKey", in JSON, XML, YAML, properties, JAAS and protobuf text.
+// It also masks Chinese names, generated values of names such as "stripe_key", and well-known tokens.
 // The lines keep their numbers. If a secret is in URL-encoded text, its line is decoded. Text without a
 // secret is returned unchanged. The result is only for display, and must never be written to a znode.
 // Secrets are also recognised through escape sequences (formats/escapes.h), which remain in the other text.
