@@ -17,7 +17,7 @@ namespace zk::summary {
 // The limits of one summary.
 inline constexpr std::size_t kMaxZnodes = 20'000;               // Each znode takes at most three requests.
 inline constexpr std::size_t kMaxBytes = std::size_t{8} << 20;  // Limits the total size of the values.
-inline constexpr std::size_t kMaxChildren = 10'000;             // A znode with more children is never listed.
+inline constexpr std::size_t kMaxChildren = 100'000;            // A znode with more children is never listed.
 inline constexpr std::size_t kMaxRows = 500;                    // Limits the rows of one table.
 inline constexpr std::size_t kMaxUnpackedBytes = kMaxBytes * 2; // Limits a decompressed value.
 

@@ -31,8 +31,10 @@ class Fetcher : public std::enable_shared_from_this<Fetcher> {
             if (scheduling::isStopped(stopped_))
                 return done_(subtrees::stoppedError(Core::tr("the summary is incomplete")));
             if (failure_) return done_(*failure_);
-            if (kStructures[structure_] == summariseChildren && fallback_ == Fallback::Empty)
-                return done_(Summarised{{}, requests_});
+            if (kStructures[structure_] == summariseChildren && fallback_ == Fallback::Empty) {
+                (void)reader_.children(path_); // Without its children, no structure can be recognised.
+                return done_(Summarised{{.kind = {}, .gaps = reader_.takeGaps()}, requests_});
+            }
 
             std::optional<Summary> summary = kStructures[structure_](reader_, path_);
             std::vector<Sentence> gaps = reader_.takeGaps();

@@ -13,6 +13,7 @@ struct Summarised {
 };
 
 // An unrecognised structure yields either a table of its children, or an empty summary without a kind.
+// The latter has a gap if the children could not be listed.
 enum class Fallback { Children, Empty };
 
 // Recognises the structure at `path` and summarises it.

@@ -75,6 +75,8 @@ void SummaryLoader::reload() {
         schedule();
 
         if (!result) return show({}, failureSentence(OperationType::Read, path_, result.error()));
+        if (result->summary.kind.id.empty() && !result->summary.gaps.empty())
+            return show({}, fromCore(result->summary.gaps.front()));
         if (result->summary.kind.id.empty())
             return show(
                 {}, tr("This znode is not a known structure, such as a lock, a queue or a Kafka cluster."));

@@ -21,11 +21,21 @@ TEST(Summarise, DoesNotListMoreChildrenThanTheLimit) {
     tree.add("/app/one");
     tree.znodes["/app"].stat.numChildren = kMaxChildren + 1;
     const Summary summary = tree.at("/app");
-    EXPECT_EQ(fact(summary, "children"), "10001");
+    EXPECT_EQ(fact(summary, "children"), "100001");
     EXPECT_TRUE(mentions(summary.gaps, "not listed"));
     EXPECT_EQ(tree.stats + tree.listings, 1U);
     tree.znodes["/app"].stat.numChildren = kMaxChildren;
     EXPECT_TRUE(tree.at("/app").gaps.empty());
+}
+
+TEST(Summarise, ALargeQueueIsRecognisedOrHasAGap) {
+    SummaryTree tree;
+    for (int number = 0; number < 20'000; ++number)
+        tree.add(tree::sequential("/jobs/qn-", number));
+    EXPECT_EQ(fact(tree.at("/jobs", Fallback::Empty), "entries"), "20000");
+
+    tree.znodes["/jobs"].stat.numChildren = kMaxChildren + 1;
+    EXPECT_TRUE(mentions(tree.at("/jobs", Fallback::Empty).gaps, "not listed"));
 }
 
 TEST(Summarise, ALongLineKeepsItsHolderAndItsLength) {

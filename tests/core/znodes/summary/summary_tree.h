@@ -46,16 +46,18 @@ class SummaryTree : public acts::FakeClient {
         }
         return file.at("reported").as_object();
     }
-    Result<Summarised> attempt(const std::string& path, const scheduling::Stopped& stopped = {}) {
+    Result<Summarised> attempt(const std::string& path, const scheduling::Stopped& stopped = {},
+                               Fallback fallback = Fallback::Children) {
         std::vector<Result<Summarised>> results;
-        summarise(*this, path, stopped,
-                  [&](Result<Summarised> result) { results.push_back(std::move(result)); });
+        summarise(
+            *this, path, stopped, [&](Result<Summarised> result) { results.push_back(std::move(result)); },
+            fallback);
         EXPECT_EQ(results.size(), 1U);
         EXPECT_TRUE(log.empty() && watchers.empty());
         return results.at(0);
     }
-    Summary at(const std::string& path) {
-        Summary summary = attempt(path).value().summary;
+    Summary at(const std::string& path, Fallback fallback = Fallback::Children) {
+        Summary summary = attempt(path, {}, fallback).value().summary;
         for (const Table& table : summary.tables)
             for (const Row& row : table.rows)
                 EXPECT_EQ(row.cells.size(), table.columns.size());
