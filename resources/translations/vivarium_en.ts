@@ -1207,6 +1207,13 @@
             <numerusform>A&amp;pply to %Ln znodes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The undo history is full. If you continue, %Ln earlier changes can no longer be undone.</source>
+        <translation>
+            <numerusform>The undo history is full. If you continue, %Ln earlier change can no longer be undone.</numerusform>
+            <numerusform>The undo history is full. If you continue, %Ln earlier changes can no longer be undone.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>

@@ -374,6 +374,10 @@
         <source>too many differences to count</source>
         <translation>差异过多，无法统计</translation>
     </message>
+    <message>
+        <source>The texts differ too much to compare them line by line, so identical lines may be listed as changed.</source>
+        <translation>两份文本差异过大，无法逐行比较，因此相同的行也可能被列为已更改。</translation>
+    </message>
 </context>
 <context>
     <name>ConnectionFileText</name>
@@ -10189,10 +10193,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>它已存在，但无法读取</translation>
     </message>
     <message>
-        <source>its ACL cannot be compared or restored, because the server hides its digests</source>
-        <translation>服务器隐藏了其摘要，因此无法比较或恢复它的 ACL</translation>
-    </message>
-    <message>
         <source>it cannot take its parent&apos;s ACL, which the server hides from this connection. Authenticate as a user with the admin permission</source>
         <translation>服务器对此连接隐藏了父节点的 ACL，因此无法沿用。请以具有管理权限的用户认证</translation>
     </message>
@@ -13673,6 +13673,26 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>These servers each report that they lead or are standalone: %1. A leader that has lost its quorum commits nothing, and steps down within syncLimit. If this lasts longer, the servers accept writes independently of each other.</source>
         <translation>以下服务器都报告自己是 Leader 或单机服务器：%1。失去法定人数的 Leader 不会提交任何写入，并会在 syncLimit 内卸任。如果持续时间更长，则说明这些服务器在各自独立地接受写入。</translation>
+    </message>
+    <message>
+        <source>The state of the folder %1 could not be saved, so the next import may not recognise changes on the server. Cause: %2</source>
+        <translation>无法保存文件夹 %1 的状态，下次导入时可能无法识别服务器上的更改。原因：%2</translation>
+    </message>
+    <message>
+        <source>%1 To import the folder anyway, add --overwrite-newer.</source>
+        <translation>%1 如仍要导入该文件夹，请加上 --overwrite-newer。</translation>
+    </message>
+    <message>
+        <source>To discard the changes that were made on the server since the export, add --overwrite-newer.</source>
+        <translation>要放弃导出之后在服务器上所做的更改，请加上 --overwrite-newer。</translation>
+    </message>
+    <message>
+        <source>A folder stores no password digests. Create the skipped znodes with their ACLs first, or import an export file instead.</source>
+        <translation>文件夹不保存密码摘要。请先创建被跳过的节点并设置其 ACL，或改为导入导出文件。</translation>
+    </message>
+    <message>
+        <source>its ACL cannot be compared or restored, because its password digests are hidden</source>
+        <translation>其密码摘要已被隐藏，因此无法比较或恢复它的 ACL</translation>
     </message>
 </context>
 <context>
@@ -22085,10 +22105,6 @@ This lab runs in another process.</source>
         <source>Right-click the diagram for the actions on servers and links.</source>
         <translation>右键单击示意图，可对服务器和链路执行操作。</translation>
     </message>
-    <message>
-        <source>To check the goals without an action, press W.</source>
-        <translation>要在不执行操作的情况下检查目标，请按 W。</translation>
-    </message>
 </context>
 <context>
     <name>viv::ExportJob</name>
@@ -28415,10 +28431,6 @@ You see a preview before anything is written.</source>
         </translation>
     </message>
     <message>
-        <source>A folder stores no ACLs. To back up protected znodes, export them to a file.</source>
-        <translation>文件夹不保存 ACL。要备份受保护的节点，请将其导出为文件。</translation>
-    </message>
-    <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
     </message>
@@ -28727,6 +28739,16 @@ You see a preview before anything is written.</source>
     <message>
         <source>Save the edited values of %1</source>
         <translation>保存 %1 中已编辑的值</translation>
+    </message>
+    <message>
+        <source>A folder stores ACLs without their password digests. To back up protected znodes, export them to a file.</source>
+        <translation>文件夹保存的 ACL 不含密码摘要。要备份受保护的节点，请将其导出为文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The undo history is full. If you continue, %Ln earlier changes can no longer be undone.</source>
+        <translation>
+            <numerusform>撤销历史已满。如果继续，将有 %Ln 项较早的更改无法再撤销。</numerusform>
+        </translation>
     </message>
 </context>
 <context>

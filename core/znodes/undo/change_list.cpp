@@ -12,6 +12,11 @@ using plan::Parts;
 using plan::Step;
 using writes::Revision;
 
+// Returns false for a change that has been undone, and for an undo.
+bool awaitsUndo(const Change& change) {
+    return change.stage != Change::Stage::Undone && !change.reverts;
+}
+
 // An undo has brought back the value or the ACL of the revision `from`, as the revision `to`.
 struct Relink {
     Revision from, to;
@@ -156,16 +161,41 @@ bool ChangeList::addSteps(Entry& entry, const plan::Steps& steps) {
     return true;
 }
 
-std::vector<int> ChangeList::applyBudget() {
-    std::vector<int> modified;
-    for (auto entry = entries_.rbegin(); entry != entries_.rend() && bytes_ > budget_; ++entry) {
-        const bool savesMemory = entry->hasPreviousStates() || (entry->steps && entry->count > 1);
-        if (!savesMemory) continue;
+// Returns the changes whose steps do not fit if this many bytes are reserved.
+std::vector<int> ChangeList::excess(std::size_t reserved) const {
+    if (bytes_ + reserved <= budget_) return {};
 
-        setSteps(*entry, nullptr);
-        modified.push_back(entry->id);
+    std::vector<const Entry*> candidates;
+    std::size_t used = reserved;
+    for (const Entry& entry : entries_) {
+        const bool savesMemory = entry.hasPreviousStates() || (entry.steps && entry.count > 1);
+        if (savesMemory)
+            candidates.push_back(&entry);
+        else
+            used += entry.bytes;
     }
+    std::ranges::stable_partition(candidates, [](const Entry* entry) { return awaitsUndo(*entry); });
+
+    std::vector<int> ids;
+    for (const Entry* entry : candidates) {
+        if (used + entry->bytes <= budget_)
+            used += entry->bytes;
+        else
+            ids.push_back(entry->id);
+    }
+    return ids;
+}
+
+std::vector<int> ChangeList::applyBudget() {
+    std::vector<int> modified = excess(0);
+    for (const int id : modified)
+        setSteps(*find(id), nullptr);
     return modified;
+}
+
+std::size_t ChangeList::displacedBy(std::size_t bytes) const {
+    return std::size_t(
+        std::ranges::count_if(excess(bytes), [this](int id) { return awaitsUndo(*find(id)); }));
 }
 
 std::vector<int> ChangeList::markUndone(Entry& undone, const plan::Steps& undo,

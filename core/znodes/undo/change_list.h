@@ -47,8 +47,11 @@ class ChangeList {
     std::size_t bytes() const { return bytes_; }
     std::size_t budget() const { return budget_; }
     void setBudget(std::size_t bytes) { budget_ = bytes; }
-    // Drops the steps of the oldest changes until the rest is within the budget.
+    // Drops the steps that do not fit in the budget. Newer changes have priority, but undos and the changes
+    // that they have reverted get only the room that remains.
     std::vector<int> applyBudget();
+    // Returns how many changes could no longer be undone if a change of this size were added.
+    std::size_t displacedBy(std::size_t bytes) const;
 
     // Records that `undo` has reverted a change in this list, except for the znodes in `remaining`, which can
     // be undone later. It also links the older changes to the revisions that the undo has produced.
@@ -56,6 +59,7 @@ class ChangeList {
 
   private:
     Entry makeEntry(Change change);
+    std::vector<int> excess(std::size_t reserved) const;
     void setSteps(Entry& entry, std::shared_ptr<const plan::Steps> steps);
 
     std::deque<Entry> entries_;

@@ -69,6 +69,7 @@ class Journal : public TableModel {
     bool isListed(int row) const;
     // The limit for the memory of all changes, in bytes.
     std::size_t budget() const { return changes_.budget(); }
+    std::size_t displacedBy(std::size_t bytes) const { return changes_.displacedBy(bytes); }
     void setBudget(std::size_t bytes) { changes_.setBudget(bytes); }
 
     // Returns the row of the newest change that is not an undo and has not been undone completely, or -1.

@@ -121,12 +121,21 @@ bool MoveReview::needsCare() const {
            (count() > 0 && origin() != nullptr && Journal::of(*origin()).isCareful());
 }
 
+std::size_t MoveReview::undoBytesAtSource() const {
+    return deletion_->summary.undoBytes + (origin() == session() ? plan().summary.undoBytes : 0);
+}
+
+std::size_t MoveReview::displacedChanges() const {
+    if (!deletion_ || origin() == nullptr) return CopyReview::displacedChanges();
+
+    const std::size_t atSource = Journal::of(*origin()).displacedBy(undoBytesAtSource());
+    return origin() == session() ? atSource : atSource + CopyReview::displacedChanges();
+}
+
 Review::Undoability MoveReview::undoability() const {
     if (!deletion_ || origin() == nullptr) return CopyReview::undoability();
 
-    const std::size_t bytes =
-        deletion_->summary.undoBytes + (origin() == session() ? plan().summary.undoBytes : 0);
-    if (bytes > Journal::of(*origin()).budget()) return Undoability::TooLarge;
+    if (undoBytesAtSource() > Journal::of(*origin()).budget()) return Undoability::TooLarge;
 
     const Undoability ofCopy = CopyReview::undoability();
     const bool losesCounters = !deletion_->summary.lostCounters.empty();

@@ -26,6 +26,7 @@ class MoveReview : public CopyReview {
     bool canApply() const override;
     bool needsCare() const override;
     Undoability undoability() const override;
+    std::size_t displacedChanges() const override;
 
   protected:
     Needs needs() const override { return {{session(), Need::Write}, {origin(), Need::Write}}; }
@@ -36,6 +37,7 @@ class MoveReview : public CopyReview {
 
   private:
     void describeCopy();
+    std::size_t undoBytesAtSource() const;
     std::string recordCopiesAs(zk::undo::Origin::Kind kind);
     void listRemainder(const RunResult& copy, const RunResult& deletion);
     void reportRemainder(const RunResult& copy, const RunResult& deletion, const plan::Remainder& remainder);

@@ -280,9 +280,18 @@ Review::Undoability Review::undoability() const {
     if (session_ && plan().summary.undoBytes > Journal::of(*session_).budget()) return Undoability::TooLarge;
     if (!keepsCopy_) return Undoability::NoCopy;
 
-    const bool isPartial = plan().summary.mayLockOut || model_->totals().irreversible > 0 ||
+    // The record of an undo does not displace other changes, and may be dropped instead.
+    const bool mayLackRoom =
+        plan().isUndo && session_ && Journal::of(*session_).displacedBy(plan().summary.undoBytes) > 0;
+    const bool isPartial = mayLackRoom || plan().summary.mayLockOut || model_->totals().irreversible > 0 ||
                            !plan().summary.lostCounters.empty() || plan::replicaLossOf(plan());
     return isPartial ? Undoability::Partial : Undoability::Complete;
+}
+
+std::size_t Review::displacedChanges() const {
+    const bool isRecorded = undoability() == Undoability::Complete || undoability() == Undoability::Partial;
+    if (!session_ || !isRecorded || plan().isUndo) return 0;
+    return Journal::of(*session_).displacedBy(plan().summary.undoBytes);
 }
 
 QString Review::script() const {

@@ -159,6 +159,8 @@ class Review : public QObject {
 
     enum class Undoability { Complete, Partial, NoCopy, TooLarge };
     virtual Undoability undoability() const;
+    // Returns how many earlier changes would lose their undo to make room for this one.
+    virtual std::size_t displacedChanges() const;
     const UndoLifetime& undoLifetime() const { return undoLifetime_; }
 
     // Returns the selected rows as commands of the shell.

@@ -267,6 +267,10 @@ QStringList reviewWarnings(const Review& review) {
             Review::tr("This operation is too large to undo, because the undo history is limited to %1. "
                        "Before you continue, back up any data that you need.")
                 .arg(sizeText(qint64(Journal::of(*review.session()).budget())));
+    if (const int displaced = int(review.displacedChanges()); displaced > 0)
+        warnings += Review::tr(
+            "The undo history is full. If you continue, %Ln earlier changes can no longer be undone.",
+            nullptr, displaced);
     if (review.undoability() == Review::Undoability::Partial) warnings += fromCore(summary.lostCounters);
     if (summary.invalidValues > 0)
         warnings += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));

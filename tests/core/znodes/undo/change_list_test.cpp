@@ -6,6 +6,8 @@
 #include "tests/seeds.h"
 #include "undo/known_versions.h"
 
+#include <random>
+
 namespace zk::undo {
 namespace {
 
@@ -83,6 +85,34 @@ TEST(ChangeList, TheBudgetDropsTheOldestValuesButNotASingleCreation) {
     EXPECT_TRUE(user.changes.find(creation)->hasCopy());
     EXPECT_FALSE(user.changes.find(older)->hasCopy());
     EXPECT_TRUE(user.changes.find(newer)->hasCopy());
+}
+
+TEST(ChangeList, NoUndoIsLostUnlessItWasPredictedAndDoesNotFit) {
+    for (const unsigned seed : test::SeedRange(200, 0)) {
+        std::mt19937 random(seed);
+        ChangeList changes;
+        changes.setBudget(100'000);
+        const auto countUndoable = [&] {
+            return std::size_t(std::ranges::count_if(changes.entries(), [](const Change& each) {
+                return each.steps && !each.reverts && each.stage == Change::Stage::Done;
+            }));
+        };
+
+        for (int round = 0; round < 30; ++round) {
+            const plan::State before{std::string(random() % (random() % 3 == 0 ? 90'000 : 900), 'x'), {}, {}};
+            Change change = changeOf(plan::Step{"/a", plan::Parts::Value, before});
+            const bool reverts = change.reverts = random() % 3 == 0;
+            const std::size_t predicted = changes.displacedBy(plan::memoryOf("/a", before));
+            const std::size_t expected = reverts ? countUndoable() : countUndoable() + 1 - predicted;
+
+            changes.add(std::move(change));
+            const ChangeList untrimmed = changes;
+            for (const int id : changes.applyBudget())
+                ASSERT_GT(changes.bytes() + untrimmed.find(id)->bytes, changes.budget()) << seed;
+            ASSERT_EQ(countUndoable(), expected) << seed;
+            ASSERT_LE(changes.bytes(), changes.budget()) << seed;
+        }
+    }
 }
 
 TEST(KnownVersions, ComeFromTheRevisionsOfStepsEvenIfNoValueWasRead) {
