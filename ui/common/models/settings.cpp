@@ -78,12 +78,25 @@ Settings::Settings(const QString& file, Access access) : path_(QFileInfo(file).a
 
 Settings::~Settings() = default;
 
+// Returns an empty array if the file cannot be read.
+static QByteArray settingsBytesAt(const QString& path) {
+    QFile file(path);
+    return QFileInfo(file).isFile() && file.open(QIODevice::ReadOnly) ? file.read(std::min(file.size(), qint64(kSettingsFileLimit))) : QByteArray();
+}
+
+void Settings::trustFile() {
+    trusted_ = settingsBytesAt(path_);
+}
+
 void Settings::reload() {
     if (copy_) return;
 
-    const SettingsFile found = readSettingsFile(path_);
-    if (found.problem || (found.isConverted && !writeSettingsFile(path_, found.text)))
-        return useCopyOf(found);
+    if (const QByteArray bytes = settingsBytesAt(path_); bytes.isEmpty() || bytes != trusted_) {
+        const SettingsFile found = readSettingsFile(path_);
+        if (found.problem || (found.isConverted && !writeSettingsFile(path_, found.text)))
+            return useCopyOf(found);
+        trusted_ = found.isConverted ? found.text : bytes;
+    }
 
     if (!file_) file_.emplace(path_, QSettings::IniFormat, this);
     file_->sync();

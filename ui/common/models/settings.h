@@ -87,6 +87,8 @@ class Settings : public QObject {
     // Reads the file again. It is converted if it was edited by hand, and replaced by a temporary copy if it
     // is not understood. References to file() remain valid.
     void reload();
+    // Notes that the file has just been written through file(), so that reload() need not check its spelling.
+    void trustFile();
     // Returns true if file() is a temporary copy.
     bool isTemporary() const { return copy_.has_value(); }
     // Where it all stands.
@@ -111,6 +113,7 @@ class Settings : public QObject {
     const QString path_;
     std::optional<QTemporaryDir> copy_; // Holds the copy of a file that must not be overwritten.
     std::optional<QSettings> file_;     // It always has a value after construction.
+    QByteArray trusted_;                // The latest contents of the file that are known to need no conversion.
     std::vector<QVariant> known_; // what each choice was when it was last told
     QFileSystemWatcher watcher_;
     QTimer settled_; // a file is replaced in several steps

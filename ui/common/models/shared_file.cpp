@@ -26,7 +26,9 @@ bool changeShared(QSettings& file, const std::function<void()>& change) {
         file.sync();
 
     change();
-    return isWritten(file) && (settings == nullptr || !settings->isTemporary());
+    if (!isWritten(file) || (settings != nullptr && settings->isTemporary())) return false;
+    if (settings != nullptr) settings->trustFile();
+    return true;
 }
 
 bool setShared(QSettings& file, const QString& key, const QVariant& value) {
