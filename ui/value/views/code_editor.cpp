@@ -147,6 +147,8 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->setCaretLineVisible(true);
     sci_->SendScintilla(QsciScintilla::SCI_SETSCROLLWIDTH, 1UL);
     sci_->SendScintilla(QsciScintilla::SCI_SETSCROLLWIDTHTRACKING, 1UL);
+    sci_->SendScintilla(QsciScintilla::SCI_SETLAYOUTCACHE, ulong(QsciScintilla::SC_CACHE_PAGE));
+    connect(sci_, &QsciScintilla::SCN_STYLENEEDED, this, &CodeEditor::styleLongLines);
     sci_->indicatorDefine(QsciScintilla::SquiggleIndicator, kFaultIndicator);
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kFoundIndicator);
     sci_->setIndicatorDrawUnder(true, kFoundIndicator);

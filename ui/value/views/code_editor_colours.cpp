@@ -1,6 +1,7 @@
 // The syntax highlighting, colours and font of CodeEditor.
 #include "ui/value/views/code_editor.h"
 
+#include "lines/line_diff.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/scintilla.h"
 
@@ -100,6 +101,10 @@ void CodeEditor::colour() {
     sci_->setFont(font);
     sci_->setColor(theme.text);
     sci_->setPaper(theme.ground);
+    if (!lexer_) { // styleLongLines() needs a second style that looks the same.
+        sci_->SendScintilla(QsciScintilla::SCI_STYLESETFORE, ulong(QsciScintilla::STYLE_DEFAULT), theme.text);
+        sci_->SendScintilla(QsciScintilla::SCI_STYLECLEARALL);
+    }
     sci_->setMarginsFont(font);
 
     // This style determines the width of a chip.
@@ -145,6 +150,38 @@ void CodeEditor::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange) colour();
     if (event->type() == QEvent::FontChange) setLetters(letters_);
+}
+
+// Scintilla measures a whole line again after each edit, which takes a second for a megabyte. It caches the
+// widths of short runs of one style, so alternating two equal styles makes that over ten times as fast.
+void CodeEditor::styleLongLines(int end) {
+    constexpr std::size_t kLongLine = 16 * 1024, kBytesPerOtherByte = 100;
+    if (lexer_) return;
+
+    const long styled = sci_->SendScintilla(QsciScintilla::SCI_GETENDSTYLED);
+    const long firstLine = sci_->SendScintilla(QsciScintilla::SCI_LINEFROMPOSITION, ulong(styled));
+    const auto begin =
+        std::size_t(sci_->SendScintilla(QsciScintilla::SCI_POSITIONFROMLINE, ulong(firstLine)));
+    const std::string_view text = view();
+
+    for (const std::string_view line : zk::lines::linesOf(text.substr(begin, std::size_t(end) - begin))) {
+        if (line.size() < kLongLine) continue;
+
+        // Other scripts have too many characters for the cache, and may need their neighbours to be shaped.
+        std::string styles(line.size(), 0);
+        std::size_t otherBytes = 0;
+        for (std::size_t at = 0; at < line.size(); ++at) {
+            if (static_cast<unsigned char>(line[at]) < 0x80)
+                styles[at] = char(at % 2);
+            else
+                ++otherBytes;
+        }
+        if (otherBytes * kBytesPerOtherByte > line.size()) continue;
+
+        sci_->SendScintilla(QsciScintilla::SCI_STARTSTYLING, ulong(line.data() - text.data()));
+        sci_->SendScintilla(QsciScintilla::SCI_SETSTYLINGEX, styles.size(), styles.data());
+    }
+    sci_->SendScintilla(QsciScintilla::SCI_STARTSTYLING, ulong(end));
 }
 
 } // namespace viv
