@@ -64,10 +64,11 @@ void NodeTree::connectMoves() {
 // The clipboard.
 
 QMimeData* NodeTree::carried(bool moves) const {
+    std::vector<std::string> paths = chosen();
     QStringList text;
-    for (const std::string& path : chosen())
+    for (const std::string& path : paths)
         text += fromUtf8(wholePath(path));
-    return toMime({key_, chosen(), moves}, text.join(QLatin1Char('\n')));
+    return toMime({key_, std::move(paths), moves}, text.join(QLatin1Char('\n')));
 }
 
 void NodeTree::copy() {
