@@ -4,7 +4,10 @@
     tests/bench/link.py [--viv build/package/bin/viv] [--dir build/bench] [--direct] [OPERATION ...]
 
 The tree has 20,000 values of 100 bytes below 100 parents. "Link" is the time that an operation's bytes need, plus ten round
-trips. Meanwhile, another client reads a znode every 5 ms without the proxy. With --direct, the operations bypass the proxy too.
+trips. "Limit" is the shortest possible time of the requests that it needs; see link_limit.py. The target is 1.25 times the link,
+or 1.1 times the limit if that would be impossible.
+
+Meanwhile, another client reads a znode every 5 ms without the proxy. With --direct, the operations bypass the proxy too.
 The operations of the console need link_bench, which the target `benchmarks` builds. Prints Markdown.
 """
 import argparse
@@ -21,9 +24,10 @@ import time
 from kazoo.client import KazooClient
 
 import compare
+import link_limit
 import space
+from link_limit import BYTES_PER_SECOND, ROUND_TRIP
 
-ROUND_TRIP, BYTES_PER_SECOND = 0.15, 1e6
 SHELL = {"find-name": "find /app -name key1", "find-value": "find /app -value x", "du": "du /app", "export": "export /app",
          "cp": "cp -r /app /copy", "diff": "diff /app /copy", "deleteall": "deleteall /copy"}
 CONSOLE = ("sort", "names", "values", "copy", "delete", "select")
@@ -70,14 +74,13 @@ def server_with_proxy(folder, viv):
 
 
 def create_trees(client):
-    parents = [f"/app/p{number}" for number in range(100)]
-    space.load(client, [(path, b"") for path in ["/large", "/app", *parents]])
-    space.load(client, ((f"{parent}/key{number}", space.VALUE) for parent in parents for number in range(200)))
-    for number in range(60):
-        client.create(f"/large/{number}", b"v" * 800_000)
+    space.load(client, ((path, b"v" * size) for path, size in link_limit.tree("/app").items()))
+    for path, size in link_limit.LARGE.items():
+        client.create(path, b"v" * size)
 
 
 def measure(name, command, client, carried):
+    limit = link_limit.LIMITS[name]
     carried[:] = [0, 0]
     latencies = []
     with tempfile.TemporaryFile() as output:
@@ -97,7 +100,8 @@ def measure(name, command, client, carried):
     latencies.sort()
     link = max(carried) / BYTES_PER_SECOND + 10 * ROUND_TRIP
     median, slow = latencies[len(latencies) // 2], latencies[len(latencies) * 99 // 100]
-    print(f"| {name} | {seconds:.1f} | {link:.1f} | {median:.1f} | {slow:.1f} |", flush=True)
+    target = 1.25 * link if 1.25 * link >= limit else 1.1 * limit
+    print(f"| {name} | {seconds:.1f} | {link:.1f} | {limit:.1f} | {target:.1f} | {median:.1f} | {slow:.1f} |", flush=True)
 
 
 def main():
@@ -119,7 +123,8 @@ def main():
         commands |= {name: [viv.with_name("link_bench"), address, name] for name in CONSOLE}
 
         create_trees(client)
-        print("| Operation | Time (s) | Link (s) | Other client, median (ms) | 99th percentile (ms) |\n|---|---|---|---|---|")
+        print("| Operation | Time (s) | Link (s) | Limit (s) | Target (s) | Other client, median (ms) | 99th percentile (ms) |")
+        print("|---" * 7 + "|")
         for name in arguments.operations:
             measure(name, commands[name], client, carried)
 
