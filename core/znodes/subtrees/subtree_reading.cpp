@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <set>
+#include <unordered_map>
 
 namespace zk::subtrees {
 namespace {
@@ -45,7 +46,12 @@ struct SubtreeLister {
     }
 };
 
-// Lists the znodes first, so that the limits and the sizes of the responses are known, and then reads them.
+// A listing is limited by round trips, so the link has room for small values in the meantime. Values up to
+// this size cannot add up to more than kMaxReadBytes.
+constexpr std::int64_t kMaxEarlyValueBytes = kMaxReadBytes / static_cast<std::int64_t>(kMaxReadZnodes);
+
+// Lists the znodes first, so that the limits and the sizes of the responses are known, and then reads what
+// remains.
 class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
   public:
     ContentsReader(client::Client& client, SubtreeReading options, acts::OnFinished<SubtreeContents> done)
@@ -63,8 +69,11 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
 
         ZnodeListing listing{.stopped = options_.stopped, .recursive = options_.recursive};
         listing.found = [this](const std::string& path, const auto& stat) { add(path, stat); };
-        if (!options_.valuesOnly)
-            listing.aclRead = [this](const auto& acl) { listed_.back().acl = &*acls_.insert(acl).first; };
+        if (!options_.valuesOnly) listing.aclRead = [this](const auto& acl) { addAcl(acl); };
+        listing.wantsValue = [this](const std::string& path) { return wantsEarlyValue(path); };
+        listing.valueRead = [this](const std::string& path, const Result<client::Data>& value) {
+            if (value) earlyValues_[path] = *value; // Otherwise it is requested again after the listing.
+        };
         listZnodes(client_, roots, std::move(listing),
                    [self](const acts::OrFailure<void>& listed) { self->readValues(listed); });
     }
@@ -91,7 +100,23 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
             stat ? Listed{path, writes::revisionOf(*stat), stat->dataLength, acts::isEphemeral(*stat)}
                  : Listed{path});
         if (stat) bytes_ += stat->dataLength;
+        if (options_.valuesOnly) planEarlyValue(listed_.back());
         if (options_.progressed) options_.progressed(listed_.size(), 0);
+    }
+
+    void addAcl(const std::vector<jute::Acl>& acl) {
+        listed_.back().acl = &*acls_.insert(acl).first;
+        planEarlyValue(listed_.back());
+    }
+
+    // Call this when only the value of the znode is missing.
+    void planEarlyValue(const Listed& znode) {
+        const bool isCopied = znode.bytes >= 0 && !znode.ephemeral && !acts::isReserved(chroot_, znode.path);
+        if (isCopied && znode.bytes <= kMaxEarlyValueBytes) earlyValues_.try_emplace(znode.path);
+    }
+
+    bool wantsEarlyValue(const std::string& path) const {
+        return earlyValues_.contains(path) && !scheduling::isStopped(options_.stopped);
     }
 
     void readValues(const acts::OrFailure<void>& listed) {
@@ -132,22 +157,25 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
     }
 
     // The ACL is not requested if the one from the listing is still current.
-    void read(scheduling::BulkClient& bulk, const Listed& znode,
-              const client::Callback<acts::Image>& done) const {
+    void read(scheduling::BulkClient& bulk, const Listed& znode, const client::Callback<acts::Image>& done) {
         if (znode.acl == nullptr && !options_.valuesOnly) {
             bulk.expectValue(znode.path, znode.bytes);
             acts::readImage(bulk, znode.path, done);
             return bulk.expectValue(znode.path, -1);
         }
 
-        bulk.getValue(znode.path, znode.bytes, [&bulk, &znode, done](Result<client::Data> value) {
+        const auto received = [&bulk, &znode, done](Result<client::Data> value) {
             if (!value) return done(value.error());
             const jute::Stat& stat = value->stat;
             if (znode.acl == nullptr) return done(acts::Image{znode.path, std::move(value->bytes), {}, stat});
             if (stat.czxid != znode.revision.czxid || stat.aversion != znode.revision.aversion)
                 return acts::readImage(bulk, znode.path, done);
             done(acts::Image{znode.path, std::move(value->bytes), *znode.acl, stat});
-        });
+        };
+
+        const auto early = earlyValues_.extract(znode.path);
+        if (early && early.mapped()) return received(std::move(*early.mapped()));
+        bulk.getValue(znode.path, znode.bytes, received);
     }
 
     void keep(scheduling::BulkClient& bulk, acts::Image image) {
@@ -219,6 +247,8 @@ class ContentsReader : public std::enable_shared_from_this<ContentsReader> {
     int parts_ = 2; // The znodes and the quotas are read at the same time.
     std::vector<Listed> listed_;
     std::set<std::vector<jute::Acl>> acls_;
+    // The small values that are read during the listing, by path. Each is empty until it has been received.
+    std::unordered_map<std::string, std::optional<client::Data>> earlyValues_;
     std::int64_t bytes_ = 0;
     std::size_t next_ = 0;
     SubtreeContents contents_;
@@ -244,6 +274,11 @@ void listZnodes(client::Client& client, const std::vector<std::string>& roots, Z
         traversal.aclRead = [lister](const auto& acl) {
             if (!lister->failure) lister->listing.aclRead(acl);
         };
+    if (lister->listing.wantsValue)
+        traversal.wantsValue = [lister](const std::string& path) {
+            return !lister->failure && lister->listing.wantsValue(path);
+        };
+    traversal.valueRead = lister->listing.valueRead;
     traversal.over = [lister, done = std::move(done)](bool) {
         if (scheduling::isStopped(lister->listing.stopped)) return done(acts::cancellation());
         if (lister->failure) return done(*lister->failure);

@@ -22,6 +22,9 @@ struct ZnodeListing {
     std::function<void(const std::string& path, const std::optional<jute::Stat>& stat)> found = {};
     // If set, this is called directly after `found` whenever the ACL costs no additional time.
     std::function<void(const std::vector<jute::Acl>& acl)> aclRead = {};
+    // These read values during the listing, as in Walk.
+    std::function<bool(const std::string& path)> wantsValue = {};
+    std::function<void(const std::string& path, const Result<client::Data>& data)> valueRead = {};
 };
 // Lists the roots and their descendants. Fails with NoNode if there is one root and it does not exist, and
 // with the errors that isTooLarge() and isCancelled() recognise.

@@ -1,6 +1,7 @@
 #include "subtrees/walk.h"
 
 #include "acts/failure.h"
+#include "acts/image.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -22,6 +23,7 @@ struct Walking {
     std::deque<std::string> ahead;
     std::deque<std::pair<std::string, std::int32_t>> values = {}; // The listed znodes, with their sizes.
     std::size_t listing = 0;
+    std::size_t backlog = 0; // The znodes in `ahead` that were already waiting when it was last long.
 
     bool next(scheduling::BulkClient& client) {
         if (!values.empty()) {
@@ -58,15 +60,39 @@ struct Walking {
 
     void listWithAcl(scheduling::BulkClient& client, const std::string& path,
                      const Callback<Children>& listed) {
+        // If enough znodes are waiting to fill the link, a second round trip for some of them costs no time.
+        if (ahead.size() >= scheduling::LinkBudget::kMaxRequests) backlog = ahead.size() + 1;
+        if (backlog > 0) {
+            --backlog;
+            return listAfterAcl(client, path, listed);
+        }
+
         // The responses arrive in this order.
         const auto children = std::make_shared<Result<Children>>(Children());
         client.getNames(path, [children](Result<Children> names) { *children = std::move(names); });
         client.getAcl(path, [this, children, listed](const Result<client::AclAndStat>& acl) {
-            if (!*children) return listed(children->error());
-            if (!acl) return listed(acl.error());
-            listed(Children{std::move((*children)->names), acl->stat});
-            told.aclRead(acl->acl);
+            report(std::move(*children), acl, listed);
         });
+    }
+
+    // Requests the names only if the stat and the ACL do not already determine the response.
+    void listAfterAcl(scheduling::BulkClient& client, const std::string& path,
+                      const Callback<Children>& listed) {
+        client.getAcl(path, [this, &client, path, listed](const Result<client::AclAndStat>& acl) {
+            const bool isPublicLeaf = acl && acl->stat.numChildren == 0 && acts::letsEveryoneRead(acl->acl);
+            if (!acl || isPublicLeaf) return report(Children(), acl, listed);
+
+            client.getNames(
+                path, [this, acl, listed](Result<Children> names) { report(std::move(names), acl, listed); });
+        });
+    }
+
+    void report(Result<Children> children, const Result<client::AclAndStat>& acl,
+                const Callback<Children>& listed) const {
+        if (!children) return listed(children.error());
+        if (!acl) return listed(acl.error());
+        listed(Children{std::move(children->names), acl->stat});
+        told.aclRead(acl->acl);
     }
 
     void readValue(scheduling::BulkClient& client) {

@@ -75,6 +75,7 @@ TEST_F(Execution, ADescendantThatVanishesIsNoError) {
 }
 
 TEST_F(Execution, ADescendantThatVanishesIsNoOmission) {
+    set("/a/d", std::string(600, 'x')); // A smaller value would be read during the listing.
     const auto deleteAfterListing = [&](std::size_t, std::size_t done) {
         if (done == 1) other->use([](client::Client& client) { client.remove("/a/d", -1, {}); });
     };
