@@ -15,6 +15,9 @@ namespace {
 
 using ReadStatus = ComparedZnode::Status;
 
+// Decoding a list of this many names briefly takes much memory, so its sides are listed one after the other.
+constexpr std::size_t kLongListNames = 10'000;
+
 // A path, with what has been read of it on each side.
 struct ComparedPath {
     std::string path;       // Relative to the roots.
@@ -281,16 +284,22 @@ class SubtreeComparison {
             if (parent->isListed || names >= kCompareBatchNames) break;
 
             const auto& [left, right] = parent->znode;
-            names += static_cast<std::size_t>(std::max(left.stat.numChildren, right.stat.numChildren));
+            const auto count =
+                static_cast<std::size_t>(std::max(left.stat.numChildren, right.stat.numChildren));
+            names += count;
             ++listing_;
             for (const WhichSide side : kBothSides)
                 parent->znode[side].status = ReadStatus::Missing; // Forget a failure to read the value.
-            read(parent, {parent->hasChildren().left, false}, ComparedZnode::Part::Children,
-                 &SubtreeComparison::listRight);
+
+            if (count < kLongListNames)
+                read(parent, parent->hasChildren(), ComparedZnode::Part::Children,
+                     &SubtreeComparison::finishListing);
+            else
+                read(parent, {parent->hasChildren().left, false}, ComparedZnode::Part::Children,
+                     &SubtreeComparison::listRight);
         }
     }
 
-    // The sides are listed one after the other, because decoding a long list briefly takes much memory.
     void listRight(const SharedPath& parent) {
         read(parent, {false, parent->hasChildren().right}, ComparedZnode::Part::Children,
              &SubtreeComparison::finishListing);

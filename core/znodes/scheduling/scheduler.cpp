@@ -93,10 +93,14 @@ class JobScheduler : public std::enable_shared_from_this<JobScheduler> {
         return request && !session_->tried.contains(*request) ? request : std::nullopt;
     }
 
-    // Small operations never reach the limit on requests, so they do not need the size of the ensemble.
+    // Small operations never reach the limit on requests, so they do not need the size of the ensemble. On a
+    // slow link, it is read earlier, so that no round trip is spent at the cautious limit.
     void readVotersIfNeeded() {
-        if (session_ == nullptr || budget_->requestsInFlight() < LinkBudget::kCautiousRequests / 2) return;
-        if (std::exchange(votersRequested_, true)) return;
+        if (session_ == nullptr) return;
+        const bool isUrgent = budget_->isSlow() && !session_->voters;
+        const std::size_t threshold =
+            (isUrgent ? BulkClient::kMaxUnknownSizes : LinkBudget::kCautiousRequests) / 2;
+        if (budget_->requestsInFlight() < threshold || std::exchange(votersRequested_, true)) return;
 
         // A raw request ignores the chroot.
         client_.request(
