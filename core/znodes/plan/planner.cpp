@@ -61,6 +61,11 @@ std::vector<std::int32_t> existingChildren(const std::vector<Row>& rows) {
     return counts;
 }
 
+// Returns true for the root of a subtree that the plan changes, and for its ancestors.
+bool isTopRow(const Plan& plan, const Row& row) {
+    return row.parent == Row::kNoParent || plan.rows[row.parent].goal == Goal::Ancestor;
+}
+
 } // namespace
 
 Planner::Planner(client::Client& client, Request request, PlanningOptions options, OnPlan done)
@@ -71,9 +76,9 @@ void Planner::run(client::Client& client, Request request, PlanningOptions optio
         std::make_shared<Planner>(client, std::move(request), std::move(options), std::move(done));
     planner->plan_.session = client.status().session;
     planner->plan_.chroot = client.status().chroot;
-    planner->steps_ = {&Planner::listRoots,         &Planner::inspectRows, &Planner::inspectChrootParent,
-                       &Planner::findExtraChildren, &Planner::listExtras,  &Planner::checkReplicas,
-                       &Planner::identify,          &Planner::finish};
+    planner->steps_ = {&Planner::listRoots,           &Planner::inspectTopRows,    &Planner::inspectLowerRows,
+                       &Planner::inspectChrootParent, &Planner::findExtraChildren, &Planner::listExtras,
+                       &Planner::checkReplicas,       &Planner::identify,          &Planner::finish};
     planner->proceed();
 }
 
@@ -96,7 +101,8 @@ void Planner::listRoots() {
     });
 }
 
-void Planner::inspectRows() {
+// The top rows are inspected first, because nothing below a missing one needs a request.
+void Planner::inspectTopRows() {
     arrangeRows(plan_.rows, request_.createsAncestors);
 
     // Quotas are looked up for whole subtrees, so only the topmost written znodes are needed.
@@ -114,7 +120,15 @@ void Planner::inspectRows() {
         });
     }
 
-    forEachRow([this](scheduling::BulkClient& bulk, Row& row) { inspect(bulk, row); });
+    forEachRow([this](scheduling::BulkClient& bulk, Row& row) {
+        if (isTopRow(plan_, row)) inspect(bulk, row);
+    });
+}
+
+void Planner::inspectLowerRows() {
+    forEachRow([this](scheduling::BulkClient& bulk, Row& row) {
+        if (!isTopRow(plan_, row)) inspect(bulk, row);
+    });
 }
 
 // A chroot that does not exist yet can take its parent's ACL, like any other new znode.

@@ -33,7 +33,8 @@ class Planner : public std::enable_shared_from_this<Planner> {
     using Step = void (Planner::*)();
     void proceed();
     void listRoots();
-    void inspectRows();
+    void inspectTopRows();
+    void inspectLowerRows();
     void inspectChrootParent();
     void findExtraChildren();
     void listExtras();

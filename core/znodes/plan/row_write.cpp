@@ -92,9 +92,22 @@ void RowWrite::finishCreation() {
     });
 }
 
-// All deletions of a plan send the same kinds of request, so no parent overtakes its children.
+// Returns true if the ACL that the plan has seen can be kept for undo. If the znode has another one by now,
+// its stat shows that, and nothing is written.
+bool RowWrite::mayKeepSeenAcl() const {
+    return row_.seen.acl != nullptr && !acts::hidesDigests(*row_.seen.acl) && !plan_.choices.evenIfChanged;
+}
+
+// A getAcl never overtakes an earlier read. Each parent sends one, so it is not deleted before its children.
 void RowWrite::readThen(Write write) {
-    if (undo_ != nullptr && row_.goal != Goal::SetAcl)
+    const bool needsValue = undo_ != nullptr && row_.goal != Goal::SetAcl;
+    if (needsValue && row_.seen.children == 0 && mayKeepSeenAcl())
+        return client_->getData(row_.path, nullptr, [this, write](Result<client::Data> now) {
+            if (!now) return check(now.error(), write);
+            check(State{std::move(now->bytes), *row_.seen.acl, now->stat}, write);
+        });
+
+    if (needsValue)
         return acts::readImage(*client_, row_.path, [this, write](Result<Image> now) {
             if (!now) return check(now.error(), write);
             check(stateOf(std::move(*now)), write);

@@ -44,6 +44,7 @@ class RowWrite {
     void created(const jute::Stat& stat);
     void finishCreation();
 
+    bool mayKeepSeenAcl() const;
     void readThen(Write write);
     void check(Result<State> now, Write write);
     void remove();

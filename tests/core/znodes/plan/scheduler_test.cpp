@@ -1,4 +1,6 @@
 // The scheduler on a simulated link. All times are virtual, so the results do not depend on the machine.
+#include "queries/compare.h"
+#include "queries/space.h"
 #include "slow_link.h"
 #include "subtrees/delete_subtree.h"
 #include "subtrees/walk.h"
@@ -182,8 +184,9 @@ TEST(Scheduling, TheBudgetGrowsToItsMaximumAndShrinksWhenTheServerSlowsDown) {
 
 TEST(Scheduling, ValuesOfUnknownSizeAreFewAndNotBatched) {
     RemoteUser user;
-    user.read("/"); // The session measures the link.
-    user.link.requests = 0;
+    user.createTree(20, 1, 1);
+    user.read("/"); // The session measures the link, and counts the voters.
+    user.link.requests = user.mostPending = 0;
     int started = 0;
     bool ended = false;
     const auto next = [&](BulkClient& client) {
@@ -204,12 +207,12 @@ TEST(Scheduling, APreviewDoesNotLookBelowAMissingDestination) {
     const auto images = user.readFor("/app", "/copy");
     user.link.requests = 0;
     user.plan(images);
-    EXPECT_LT(user.link.requests, 2 * LinkBudget::kMaxRequests);
+    EXPECT_LT(user.link.requests, 10U);
 }
 
 TEST(Scheduling, ReadingRequestsOnlyTheAclsThatHaveChangedSinceTheListing) {
     RemoteUser user;
-    user.createTree(1, 100, 1);
+    user.createTree(1, 100, 600); // Smaller values would be read during the listing.
     const Acl readOnly{{jute::kPermRead, jute::openAcl().front().id}};
     const auto changeAfterListing = [&](std::size_t, std::size_t read) {
         if (read != 1) return;
@@ -222,6 +225,109 @@ TEST(Scheduling, ReadingRequestsOnlyTheAclsThatHaveChangedSinceTheListing) {
     EXPECT_EQ(znodes.size(), 102U);
     for (const Image& image : znodes)
         EXPECT_EQ(image.acl, image.path == "/app/p0/key7" ? readOnly : jute::openAcl()) << image.path;
+}
+
+// The tree and the link are those of tests/bench/link.py.
+TEST(Scheduling, ReadingManySmallValuesKeepsTheLinkBusy) {
+    RemoteUser user;
+    user.createTree(100, 200, 98);
+    const auto timeOf = [&](const std::function<void()>& operation) {
+        user.openSession();
+        user.link.up.bytes = user.link.down.bytes = 0;
+        const Instant start = user.now();
+        operation();
+        return (user.now() - start) / 1ms;
+    };
+    const auto expectNearLink = [&](const std::function<void()>& operation) {
+        const auto time = timeOf(operation);
+        EXPECT_LE(time, user.link.minimumTime() / 1ms * 5 / 4);
+    };
+
+    expectNearLink([&] { user.read("/app", {.valuesOnly = true}); });
+    SharedImages images;
+    expectNearLink([&] { images = user.readFor("/app", "/copy"); });
+    expectNearLink([&] { user.perform(user.plan(images)); });
+    EXPECT_TRUE(user.values("/copy") == user.values("/app"));
+
+    bool ended = false;
+    const auto wait = [&] { user.until([&] { return std::exchange(ended, false); }); };
+    expectNearLink([&] {
+        user.session->use([&](client::Client& client) {
+            queries::compareSubtrees(client, {{"/app"}, {"/copy"}}, {}, [&](const auto&) { ended = true; });
+        });
+        wait();
+    });
+
+    // Stats cannot be batched, so the leaves alone need 40 round trips.
+    const auto usageTime = timeOf([&] {
+        user.session->use([&](client::Client& client) {
+            queries::measureUsage(client, "/app", 0, {}, [&](const auto&) { ended = true; });
+        });
+        wait();
+    });
+    EXPECT_LE(usageTime, 47 * user.link.roundTrip / 1ms);
+}
+
+TEST(Scheduling, ListingWithAclsFindsTheSameZnodesAsWithout) {
+    zk::test::forEachSeed(
+        [](std::uint64_t seed) {
+            RemoteUser user(seed);
+            user.createTree(5, 300, 1);
+            for (int count = 0; count < 100; ++count) {
+                const std::string path = "/app/p" + std::to_string(count % 5) + "/key" +
+                                         std::to_string(count * 3 + static_cast<int>(user.rng.below(3)));
+                if (user.rng.below(2) == 0) user.create(path + "/child");
+
+                const Acl acl{{static_cast<std::int32_t>(1 + user.rng.below(jute::kPermAll)),
+                               jute::openAcl().front().id}};
+                user.asOther([&](client::Client& client) { client.setAcl(path, acl, -1, {}); });
+            }
+
+            const auto list = [&](bool withAcls) {
+                std::map<std::string, std::optional<jute::Stat>> found;
+                ZnodeListing listing{
+                    .found = [&](const auto& path, const auto& stat) { found[path] = stat; }};
+                if (withAcls) listing.aclRead = [](const Acl&) {};
+                EXPECT_TRUE(user.await<void>([&](client::Client& client, const auto& done) {
+                    listZnodes(client, {"/app"}, listing, done);
+                }));
+                return found;
+            };
+            EXPECT_TRUE(list(true) == list(false));
+        },
+        4);
+}
+
+TEST(Scheduling, ADeletionKeepsTheAclsOfItsPreviewUnlessTheyHaveChanged) {
+    zk::test::forEachSeed(
+        [](std::uint64_t seed) {
+            RemoteUser user(seed);
+            user.createTree(5, 300, 10);
+            const auto original = user.values("/app");
+            const Acl acl{{jute::kPermRead | jute::kPermAdmin, jute::openAcl().front().id}};
+            const auto protect = [&](const std::string& parent) {
+                std::string path = parent + "/key" + std::to_string(user.rng.below(300));
+                user.asOther([&](client::Client& client) { client.setAcl(path, acl, -1, {}); });
+                return path;
+            };
+
+            const std::string before = protect("/app/p1");
+            Plan deletion = user.plan(deleting("/app"));
+            const std::string after = protect("/app/p3");
+            const bool evenIfChanged = deletion.choices.evenIfChanged = seed % 2 == 0;
+            user.link.requests = 0;
+            user.perform(deletion);
+
+            EXPECT_EQ(user.count(Outcome::Failed), 0U);
+            EXPECT_EQ(user.values("/app").size(), evenIfChanged ? 0U : 3U);
+            EXPECT_TRUE(evenIfChanged || user.link.requests < original.size() / 4) << user.link.requests;
+
+            user.undo();
+            EXPECT_TRUE(user.values("/app") == original);
+            for (const Image& image : user.read("/app").znodes)
+                EXPECT_EQ(image.acl, image.path == before || image.path == after ? acl : jute::openAcl());
+        },
+        4);
 }
 
 TEST(Scheduling, EachZnodeGetsItsOwnResultIfABatchFailsOrIsNotSupported) {
