@@ -30,18 +30,19 @@ Result<void> LogFile::fill(std::uint64_t offset, std::size_t size) {
 Result<std::string_view> LogFile::view(std::uint64_t offset, std::size_t size) {
     const std::uint64_t have = offset < size_ ? size_ - offset : 0;
     size = static_cast<std::size_t>(std::min<std::uint64_t>(size, have));
-    if (offset < windowAt_ || offset + size > windowAt_ + window_.size())
+    if (!isInWindow(offset, size))
         if (auto filled = fill(offset, size); !filled) return filled.error();
     return std::string_view(window_.data() + (offset - windowAt_), size);
 }
 
 Result<LogRecord> LogFile::recordAt(std::uint64_t offset) {
-    const auto header = view(offset, kRecordHeader);
-    if (!header) return header.error();
-    if (header->size() < kRecordHeader) return LogRecord{};
+    if (offset > size_ || size_ - offset < kRecordHeader) return LogRecord{};
+    if (!isInWindow(offset, kRecordHeader))
+        if (auto filled = fill(offset, kRecordHeader); !filled) return filled.error();
 
-    const auto checksum = loadBigEndian<std::uint64_t>(header->data());
-    const auto length = loadBigEndian<std::int32_t>(header->data() + kChecksum);
+    const char* const header = window_.data() + (offset - windowAt_);
+    const auto checksum = loadBigEndian<std::uint64_t>(header);
+    const auto length = loadBigEndian<std::int32_t>(header + kChecksum);
     if (length <= 0 || length > reading_.largestTxn) return LogRecord{};
     const std::size_t whole = static_cast<std::size_t>(length) + kRecordFraming;
     if (offset + whole > size_) return LogRecord{};
@@ -53,11 +54,12 @@ Result<LogRecord> LogFile::recordAt(std::uint64_t offset) {
         if (*mark != std::string_view(&kEndOfRecord, 1)) return LogRecord{};
     }
 
-    const auto bytes = view(offset, whole);
-    if (!bytes) return bytes.error();
-    if (bytes->back() != kEndOfRecord) return LogRecord{};
+    if (!isInWindow(offset, whole))
+        if (auto filled = fill(offset, whole); !filled) return filled.error();
+    const char* const record = window_.data() + (offset - windowAt_);
+    if (record[whole - 1] != kEndOfRecord) return LogRecord{};
 
-    const auto txn = bytes->substr(kRecordHeader, static_cast<std::size_t>(length));
+    const std::string_view txn(record + kRecordHeader, static_cast<std::size_t>(length));
     if (adler32(txn) != checksum || txn.size() < kTxnHeader)
         return LogRecord{LogRecord::State::BadChecksum, {}, txn};
     return LogRecord{LogRecord::State::Whole, Zxid(loadBigEndian<std::int64_t>(txn.data() + kZxidInTxn)),

@@ -59,6 +59,9 @@ class LogFile {
     void refresh() { window_.clear(); }
 
   private:
+    bool isInWindow(std::uint64_t offset, std::size_t size) const {
+        return offset >= windowAt_ && offset + size <= windowAt_ + window_.size();
+    }
     Result<void> fill(std::uint64_t offset, std::size_t size);
 
     File& file_;

@@ -47,6 +47,15 @@ void appendPathAsJson(std::string& out, std::string_view path) {
     out += '"';
 }
 
+constexpr std::size_t kMaxHexBytes = 18;
+
+// Writes "0x" and the digits of the value, and returns their end. `out` must have room for kMaxHexBytes.
+char* writeHex(char* out, std::int64_t value) {
+    out[0] = '0';
+    out[1] = 'x';
+    return std::to_chars(out + 2, out + kMaxHexBytes, static_cast<std::uint64_t>(value), 16).ptr;
+}
+
 // Formats rows into a buffer, without allocating for each.
 class OperationFormatter {
   public:
@@ -67,16 +76,18 @@ class OperationFormatter {
   private:
     void addText(const jute::TxnHeader& header, const TxnPart& part) {
         constexpr std::size_t kSessionWidth = 20, kOpWidth = 13;
-        text_.append(timeOf(header)).append("  ");
-        addHex(header.zxid.value);
-        text_.append("  ");
+        const std::string_view time = timeOf(header), op = opKindName(part.kind);
 
-        const std::size_t session = text_.size();
-        addHex(header.clientId);
-        text_.resize(session + kSessionWidth, ' ');
+        // The first four columns are written over spaces, and appended at once.
+        std::array<char, 96> columns{};
+        columns.fill(' ');
+        char* next = columns.data() + time.copy(columns.data(), time.size()) + 2;
+        next = writeHex(next, header.zxid.value) + 2;
+        writeHex(next, header.clientId);
+        next += kSessionWidth;
+        op.copy(next, op.size());
+        text_.append(columns.data(), static_cast<std::size_t>(next - columns.data()) + kOpWidth + 2);
 
-        const std::string_view op = opKindName(part.kind);
-        text_.append(op).append(kOpWidth - op.size() + 2, ' ');
         if (isOrdinaryPath(part.path))
             text_.append(part.path).append("  ");
         else if (!part.path.empty())
@@ -128,10 +139,8 @@ class OperationFormatter {
     }
 
     void addHex(std::int64_t value) {
-        std::array<char, 18> digits{'0', 'x'};
-        const char* const end = std::to_chars(digits.data() + 2, digits.data() + digits.size(),
-                                              static_cast<std::uint64_t>(value), 16)
-                                    .ptr;
+        std::array<char, kMaxHexBytes> digits{};
+        const char* const end = writeHex(digits.data(), value);
         text_.append(digits.data(), static_cast<std::size_t>(end - digits.data()));
     }
 
