@@ -252,8 +252,8 @@ TEST_F(ShellWindow, TheImportOfAFolderKeepsChangesOnTheServer) {
     connectAgain(false);
     const std::string conf = folder.filePath(QStringLiteral("conf")).toStdString();
     type(("export -format folder /a '" + conf + "'").c_str());
-    ASSERT_TRUE(applyReview("write") && ready());
-    say("set /a/hotfixed server");
+    ASSERT_TRUE(applyReview("download") && ready());
+    setByOther("/a/hotfixed", "server");
 
     for (const char* value : {"second", "third"}) {
         std::ofstream(conf + "/edited") << value;
