@@ -1,161 +1,74 @@
 #!/usr/bin/env python3
-"""Runs each job of tests/bench/job_table.py at its usual size and at ten times that size, and prints the worst rows first.
+"""Measures the jobs of tests/bench/job_table.py against their targets, and prints the worst rows first.
 
-    tests/bench/jobs.py [--viv build/package/bin/viv] [--seed N] [--check] [PATTERN]
+    tests/bench/jobs.py [--viv build/package/bin/viv] [--seed N] [--scale FACTOR] [--check] [PATTERN]
 
-PATTERN is a regular expression that selects rows by their names. Each run has a new local server. The jobs of the window need
-job_bench next to viv, which the target `benchmarks` builds. Prints Markdown, and exits with status 1 if a job fails or misses
-a target, or if the table does not account for a command. Requires Linux.
+There are three tables:
+
+  - Each job runs at its usual size and at ten times that size. If a step takes over a second, it runs again and is cancelled.
+  - The rows "peers: ..." compare the shell with zkCli.sh and kazoo, including the start of each program.
+  - The rows "limit: ..." give a program an input beyond a limit of the manual, under a memory cap.
+
+PATTERN is a regular expression that selects rows by their names. Each run has a new local server. The jobs need job_bench and
+library_bench next to viv, which the target `benchmarks` builds. Prints Markdown, and exits with status 1 if a job fails or
+misses a target, or if the table does not account for a command. Requires Linux.
 """
 import argparse
 import contextlib
 import dataclasses
-import json
-import os
 import pathlib
 import random
 import re
-import shlex
 import shutil
+import signal
 import socket
+import statistics
 import subprocess
 import sys
 import tempfile
-import time
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Callable, Iterator
 
 import job_table
+from job import Job
 from job_inputs import Input
-from job_table import Job
+from job_sandbox import PROGRESS_SECONDS, Cancellation, Cost, JobError, Sandbox, is_window_step
+from job_table_window import TOUR
 
 MAX_GROWTH = 15
 MAX_FREEZES_MS = (50, 100)
+MAX_STOP_SECONDS = 0.3
+MIN_LEAD_OVER_PEERS = 2
+MAX_REFUSAL_SECONDS = 1
+MEMORY_CAP_MB = 1024  # This caps the allocated memory, which includes the unused stacks of threads.
 MIN_CPU_SECONDS = 0.02  # A shorter time counts as this one, because its growth is mostly noise.
 CHECK_SIZE = 3
-
-# A child inherits the peak memory of the process that starts it, so a small process has to start the measured one.
-LAUNCHER = """import os, sys, time
-start = time.monotonic()
-_, status, usage = os.wait4(os.posix_spawn(sys.argv[1], sys.argv[1:], os.environ, file_actions=[
-    (os.POSIX_SPAWN_OPEN, 1, "output", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)]), 0)
-print(os.waitstatus_to_exitcode(status), time.monotonic() - start, usage.ru_utime + usage.ru_stime, usage.ru_maxrss)"""
-
-
-class JobError(Exception):
-    """A job did not do its work, so its time would be meaningless."""
-
-
-@dataclasses.dataclass
-class Cost:
-    seconds: float = 0
-    cpu_seconds: float = 0
-    megabytes: float = 0
-    freeze_ms: float = 0
+LAB_PORTS = 20
 
 
 @dataclasses.dataclass
 class Row:
-    name: str
-    usual: Cost
-    large: Cost
-
-    def growth(self) -> float:
-        return self.large.cpu_seconds / max(self.usual.cpu_seconds, MIN_CPU_SECONDS)
-
-    def share_of_target(self) -> float:
-        """Returns the highest ratio of a result to its target. The row misses a target if that exceeds 1."""
-        return max(self.growth() / MAX_GROWTH, self.large.megabytes / self.usual.megabytes / MAX_GROWTH,
-                   self.usual.freeze_ms / MAX_FREEZES_MS[0], self.large.freeze_ms / MAX_FREEZES_MS[1])
+    cells: list[str]
+    share_of_target: float  # The highest ratio of a result to its target. The row misses a target if that exceeds 1.
 
     def __str__(self) -> str:
-        def pair(field: str, decimals: int) -> str:
-            return ", ".join(f"{getattr(cost, field):.{decimals}f}" for cost in (self.usual, self.large))
-
-        return (f"| {self.name} | {pair('seconds', 2)} | {pair('cpu_seconds', 2)} | {self.growth():.1f} | {pair('megabytes', 0)} | "
-                f"{pair('freeze_ms', 0) if self.large.freeze_ms else ''} | {'missed' if self.share_of_target() > 1 else ''} |")
+        return f"| {' | '.join(self.cells)} | {'missed' if self.share_of_target > 1 else ''} |"
 
 
-@dataclasses.dataclass
-class Server:
-    """A running server, and the folder in which a job runs."""
-    viv: pathlib.Path
-    folder: pathlib.Path
-    port: int
-
-    def environment(self) -> dict[str, str]:
-        return {"PATH": os.environ["PATH"], "HOME": str(self.folder), "LANG": "C.UTF-8"}
-
-    def run(self, line: str, status: int = 0) -> Cost:
-        """Runs viv with these arguments, which may end with "< FILE"."""
-        line, _, script = line.partition(" < ")
-        words = shlex.split(re.sub(r"^shell\b", f"shell --server 127.0.0.1:{self.port}", line))
-        words = [each for word in words for each in (sorted(map(str, self.folder.glob(word))) if "/*." in word else [word])]
-        with open(self.folder / script if script else os.devnull) as commands:
-            done = subprocess.run([sys.executable, "-S", "-c", LAUNCHER, self.viv, *words], cwd=self.folder, env=self.environment(),
-                                  stdin=commands, capture_output=True, text=True, check=True)
-
-        actual, seconds, cpu_seconds, kilobytes = map(float, done.stdout.split())
-        if actual != status:
-            raise JobError(f"viv {line} exited with status {actual:.0f}: {done.stderr[-300:]}")
-        return Cost(seconds, cpu_seconds, kilobytes / 1024)
+def total(costs: list[Cost]) -> Cost:
+    """The result names the step with the longest freeze."""
+    worst = max(costs, key=lambda cost: cost.freeze_ms)
+    return Cost(worst.step, sum(cost.seconds for cost in costs), sum(cost.cpu_seconds for cost in costs),
+                max(cost.megabytes for cost in costs), worst.freeze_ms)
 
 
-@contextlib.contextmanager
-def running_server(viv: pathlib.Path, folder: pathlib.Path) -> Iterator[Server]:
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        server = Server(viv, folder, probe.getsockname()[1])
-    (folder / "zoo.cfg").write_text(f"dataDir={folder}/data\nclientPort={server.port}\nclientPortAddress=127.0.0.1\nforceSync=no\n"
-                                    "maxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\n")
-
-    with subprocess.Popen([viv, "server", "run", folder / "zoo.cfg"], env=server.environment(), stdout=subprocess.DEVNULL,
-                          stderr=subprocess.DEVNULL) as process:
-        try:
-            while process.poll() is None:
-                with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", server.port)):
-                    break
-                time.sleep(0.005)
-            yield server
-        finally:
-            process.terminate()
-
-
-class Window:
-    """The console, which job_bench operates. Its source file describes the steps."""
-
-    def __init__(self, server: Server, quiet_ms: int) -> None:
-        self.server = server
-        self.process = subprocess.Popen([server.viv.with_name("job_bench"), "--quiet", str(quiet_ms)], cwd=server.folder, text=True,
-                                        env=server.environment(), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                        stderr=subprocess.DEVNULL)
-
-    def close(self) -> None:
-        self.process.kill()
-        self.process.communicate()
-
-    def step(self, step: str) -> dict[str, Any]:
-        assert self.process.stdin and self.process.stdout
-        print(f"connect {self.server.port}" if step == "connect" else step, file=self.process.stdin, flush=True)
-        result: dict[str, Any] = json.loads(self.process.stdout.readline() or "{}")
-        if not result.get("ok"):
-            raise JobError(f"The step '{step}' failed. The window shows: {result.get('texts')}")
-        return result
-
-    def run(self, steps: str) -> Cost:
-        """Runs steps that are separated by semicolons. The step "replay" runs the input's lines of steps and viv commands."""
-        cost = Cost()
-        for step in filter(None, map(str.strip, steps.split(";"))):
-            for each in (self.server.folder / "steps").read_text().splitlines() if step == "replay" else [step]:
-                if each.startswith("shell "):
-                    self.server.run(each)
-                result = self.step("tick" if each.startswith("shell ") else each)
-                cost.seconds += result["seconds"]
-                cost.cpu_seconds += result["cpu"]
-                cost.freeze_ms = max(cost.freeze_ms, result["freeze"])
-
-        status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text()
-        cost.megabytes = int(status.split("VmHWM:")[1].split()[0]) / 1024
-        return cost
+def free_ports() -> int:
+    """Returns the first of several free ports, below those that the system assigns."""
+    while True:
+        first = random.randrange(20_000, 30_000)
+        with contextlib.suppress(OSError):
+            for port in range(first, first + LAB_PORTS):
+                socket.create_server(("127.0.0.1", port)).close()
+            return first
 
 
 @dataclasses.dataclass
@@ -163,33 +76,81 @@ class Bench:
     viv: pathlib.Path
     folder: pathlib.Path
     seed: int
+    scale: float
     quiet_ms: int
+    port: int = dataclasses.field(default_factory=free_ports)
 
     @contextlib.contextmanager
-    def server_with(self, source: Input, size: int) -> Iterator[Server]:
-        """Starts a server on a copy of the input, which is generated only once."""
-        original, copy = self.folder / f"{source.name}-{size}", self.folder / "job"
+    def prepared(self, job: Job, source: Input, size: int) -> Iterator[Sandbox]:
+        """Runs the job's setup on a copy of the input, which is generated only once."""
+        original, folder = self.folder / f"{source.name}-{size}", self.folder / "job"
+        shutil.rmtree(folder, ignore_errors=True)
         if not original.exists():
-            original.mkdir()
-            commands = source.write(original, size, random.Random(self.seed))
-            with running_server(self.viv, original) as server:
-                for command in commands:
-                    server.run(command)
+            folder.mkdir()
+            with contextlib.closing(Sandbox(self.viv, folder, self.port, size, self.quiet_ms)) as sandbox:
+                sandbox.run(source.generate(folder, self.port, size, random.Random(self.seed)))
+            folder.rename(original)
 
-        shutil.rmtree(copy, ignore_errors=True)
-        with running_server(self.viv, shutil.copytree(original, copy)) as server:
-            yield server
+        subprocess.run(["cp", "-a", original, folder], check=True)  # Unlike Python, cp keeps files sparse.
+        with contextlib.closing(Sandbox(self.viv, folder, self.port, size, self.quiet_ms)) as sandbox:
+            sandbox.run(source.start)
+            if job in job_table.LIMITS:
+                sandbox.prefix = f"ulimit -d {MEMORY_CAP_MB * 1024}\n"
+            if job.uses_window:
+                sandbox.run("connect {server}" if source.start else "wait 0")
+            sandbox.run(job.setup)
+            yield sandbox
 
-    def measure(self, job: Job, source: Input, size: int) -> Cost:
-        with self.server_with(source, size) as server:
-            if not job.uses_window:
-                for command in filter(None, job.setup.split("; ")):
-                    server.run(command)
-                return server.run(job.work, job.status)
+    def measure(self, job: Job, source: Input, size: int) -> list[Cost]:
+        with self.prepared(job, source, size) as sandbox:
+            return sandbox.run(job.work, job.status)
 
-            with contextlib.closing(Window(server, self.quiet_ms)) as window:
-                window.run(f"connect; {job.setup}")
-                return window.run(job.work)
+    def cancel_longest_step(self, job: Job, source: Input, size: int, costs: list[Cost]) -> Cancellation | None:
+        """Repeats the job up to the middle of its longest step. Returns None if no step takes over a second."""
+        def can_cancel(step: str) -> bool:
+            return is_window_step(step) == job.uses_window and not step.startswith(("sh ", "type ", "wait "))
+
+        place = max(range(len(costs)), key=lambda at: costs[at].seconds * can_cancel(costs[at].step))
+        longest = costs[place]
+        if longest.seconds <= PROGRESS_SECONDS or not can_cancel(longest.step):
+            return None
+
+        with self.prepared(job, source, size) as sandbox:
+            for cost in costs[:place]:
+                sandbox.step(cost.step, job.status)
+            return sandbox.cancel(longest.step, max(PROGRESS_SECONDS, longest.seconds / 2))
+
+    def growth_row(self, job: Job, source: Input) -> Row:
+        def pair(field: str, decimals: int) -> str:
+            return ", ".join(f"{getattr(cost, field):.{decimals}f}" for cost in (usual, large))
+
+        size = max(round(source.size * self.scale), 1)
+        usual, steps = total(self.measure(job, source, size)), self.measure(job, source, 10 * size)
+        large = total(steps)
+        growth = large.cpu_seconds / max(usual.cpu_seconds, MIN_CPU_SECONDS)
+        shares = [growth / MAX_GROWTH, large.megabytes / usual.megabytes / MAX_GROWTH,
+                  usual.freeze_ms / MAX_FREEZES_MS[0], large.freeze_ms / MAX_FREEZES_MS[1]]
+
+        stopping = ""
+        if cancellation := self.cancel_longest_step(job, source, 10 * size, steps):
+            stopping = f"{cancellation.seconds:.2f}" + ("" if cancellation.shows_progress else ", no progress")
+            shares += [cancellation.seconds / MAX_STOP_SECONDS, 0 if cancellation.shows_progress else large.seconds / PROGRESS_SECONDS]
+
+        freezes = f"{pair('freeze_ms', 0)} (`{large.step[:40]}`)" if job.uses_window else ""
+        return Row([pair("seconds", 2), pair("cpu_seconds", 2), f"{growth:.1f}", pair("megabytes", 0), freezes, stopping], max(shares))
+
+    def peer_row(self, job: Job, source: Input) -> Row:
+        def seconds(work: str) -> float:
+            variant, size = dataclasses.replace(job, work=work), max(round(source.size * self.scale), 1)
+            return statistics.median(total(self.measure(variant, source, size)).seconds for _ in range(3))
+
+        ours, theirs = seconds(job.work), [seconds(peer) if peer else None for peer in job.peers]
+        lead = min(filter(None, theirs)) / ours
+        return Row([f"{each:.3f}" if each else "" for each in (ours, *theirs)] + [f"{lead:.1f}"], MIN_LEAD_OVER_PEERS / lead)
+
+    def limit_row(self, job: Job, source: Input) -> Row:
+        cost = total(self.measure(job, source, source.size))
+        return Row([f"{cost.seconds:.2f}", f"{cost.cpu_seconds:.2f}", f"{cost.megabytes:.0f}"], cost.seconds / MAX_REFUSAL_SECONDS)
 
     def commands(self, has_window: bool) -> set[str]:
         """Returns the commands that the help and the window's registry list."""
@@ -204,49 +165,66 @@ class Bench:
         for name in subcommands():
             found |= {f"{name} {each}" for each in subcommands(name)} or {name}
         if has_window:
-            with self.server_with(job_table.QUEUE, CHECK_SIZE) as server, contextlib.closing(Window(server, self.quiet_ms)) as window:
-                for step in job_table.TOUR.split("; "):
-                    found.update(window.step(step)["commands"])
+            with self.prepared(TOUR, TOUR.inputs[0], CHECK_SIZE) as sandbox:
+                for step in sandbox.split(TOUR.work):
+                    found.update(sandbox.send(step, self.quiet_ms)["commands"])
         return found
+
+
+TABLES: list[tuple[list[Job], Callable[[Bench, Job, Input], Row], list[str]]] = [
+    (job_table.JOBS, Bench.growth_row,
+     ["Time (s)", "CPU time (s)", "Its growth", "Peak memory (MB)", "Longest freeze (ms), and its step", "Time to cancel (s)"]),
+    (job_table.PEERS, Bench.peer_row, ["viv (s)", "zkCli.sh (s)", "kazoo (s)", "Lead over the quicker one"]),
+    (job_table.LIMITS, Bench.limit_row, ["Time (s)", "CPU time (s)", "Peak memory (MB)"])]
+
+
+def sample(runs: list[tuple[Job, Input]]) -> list[tuple[Job, Input]]:
+    """Returns the first command of each input and the first job of the window, without those that need other tools."""
+    own = [(job, source) for job, source in runs if job in job_table.JOBS and not source.needs_tools]
+    return list({job.uses_window or source: (job, source) for job, source in reversed(own)}.values())
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--viv", type=pathlib.Path, default="build/package/bin/viv")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--check", action="store_true", help="only check the table, and run a sample of it at a tiny size")
+    parser.add_argument("--scale", type=float, default=1, help="multiply the usual sizes by this factor")
+    parser.add_argument("--check", action="store_true", help="only run the selected jobs at a tiny size; without PATTERN, a sample")
     parser.add_argument("pattern", nargs="?", default="")
     arguments = parser.parse_args()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # This lets the sandbox stop its servers.
 
     has_window = arguments.viv.with_name("job_bench").exists()
-    runs = [(job, source) for job in job_table.JOBS for source in job.inputs
-            if re.search(arguments.pattern, job.name(source)) and (has_window or not job.uses_window)]
-    problems, rows = [], []
+    problems = [] if has_window or arguments.check else ["The window was not measured, because job_bench is missing."]
+    has_missed = False
     with tempfile.TemporaryDirectory() as folder:
-        bench = Bench(arguments.viv.resolve(), pathlib.Path(folder), arguments.seed, 50 if arguments.check else 350)
+        bench = Bench(arguments.viv.resolve(), pathlib.Path(folder), arguments.seed, arguments.scale, 100 if arguments.check else 350)
         if not arguments.pattern:
             problems += [f"job_table.py lacks the command {name}." for name in sorted(bench.commands(has_window) - job_table.KNOWN)]
-        if arguments.check:  # The first job of each input and the first job of the window keep the check short.
-            runs = list({job.uses_window or source: (job, source) for job, source in reversed(runs)}.values())
 
-        for job, source in runs:
-            try:
-                if arguments.check:
-                    bench.measure(job, source, CHECK_SIZE)
-                    continue
-                rows.append(Row(job.name(source), bench.measure(job, source, source.size), bench.measure(job, source, 10 * source.size)))
-                print(rows[-1], file=sys.stderr)
-            except JobError as error:
-                problems.append(f"{job.name(source)}: {error}")
+        for jobs, measure, headings in TABLES:
+            runs = [(job, source) for job in jobs for source in job.inputs
+                    if re.search(arguments.pattern, job.name(source)) and (has_window or not job.uses_window)]
+            rows = []
+            for job, source in sample(runs) if arguments.check and not arguments.pattern else runs:
+                try:
+                    if arguments.check:
+                        bench.measure(job, source, source.size if job in job_table.LIMITS else CHECK_SIZE)
+                        continue
+                    row = measure(bench, job, source)
+                    rows.append(Row([job.name(source), *row.cells], row.share_of_target))
+                    print(rows[-1], file=sys.stderr)
+                except JobError as error:
+                    problems.append(f"{job.name(source)}: {error}")
+                    print(problems[-1], file=sys.stderr)
 
-    if rows:
-        print("| Job (input) | Time (s) | CPU time (s) | Its growth | Peak memory (MB) | Longest freeze (ms) | Target |")
-        print("|---" * 7 + "|", *sorted(rows, key=Row.share_of_target, reverse=True), sep="\n")
-        print(f"\nCommands that depend on a size, but have no row: {len(job_table.UNMEASURED)}.")
-    if not has_window:
-        print("The window was not measured, because job_bench is missing.")
+            if rows:
+                print(f"| Job (input) | {' | '.join(headings)} | Target |", "|---" * (len(headings) + 2) + "|",
+                      *sorted(rows, key=lambda row: -row.share_of_target), "", sep="\n")
+            has_missed |= any(row.share_of_target > 1 for row in rows)
+
     print(*problems, sep="\n")
-    return int(bool(problems) or any(row.share_of_target() > 1 for row in rows))
+    return int(bool(problems) or has_missed)
 
 
 if __name__ == "__main__":

@@ -77,7 +77,7 @@ add_custom_target(pictures
 # `cmake --build --preset package --target benchmarks` builds these.
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_subdirectory(soak EXCLUDE_FROM_ALL)
-add_custom_target(benchmarks DEPENDS connections_bench election_bench find_bench history_bench idle_bench inspect_bench job_bench link_bench recording_bench review_bench soak tree_bench value_bench watch_bench)
+add_custom_target(benchmarks DEPENDS election_bench history_bench idle_bench inspect_bench job_bench library_bench link_bench recording_bench soak tree_bench watch_bench)
 
 # This test measures nothing. It checks that the benchmark of all jobs runs, and that its table accounts for every command.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND TARGET job_bench)

@@ -28,7 +28,8 @@ public final class Starts {
             if (event.getState() == Watcher.Event.KeeperState.SyncConnected) connected.countDown();
         });
         connected.await();
-        client.create("/test", null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        // The property names a znode that the lab's seed must have created.
+        client.create(System.getProperty("parent", "") + "/test", null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         client.close();
     }
 

@@ -8,25 +8,9 @@ if(TARGET vivarium_console)
     SOURCES idle_bench.cpp
     DEPENDS local views
     EXTERNAL vivarium_console Qt6::Widgets)
-  zk_program(value_bench
-    SOURCES value_bench.cpp
-    DEPENDS local views
-    EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
-  zk_program(connections_bench
-    SOURCES connections_bench.cpp
-    DEPENDS local views
-    EXTERNAL vivarium_console Qt6::Widgets)
-  zk_program(review_bench
-    SOURCES review_bench.cpp
-    DEPENDS local views
-    EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
-  zk_program(find_bench
-    SOURCES find_bench.cpp
-    DEPENDS local views
-    EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
   zk_program(job_bench
     SOURCES job_bench.cpp
-    DEPENDS local monitor views
+    DEPENDS local monitor sim views
     EXTERNAL vivarium_console Qt6::Widgets Qt6::Test)
   zk_program(recording_bench
     SOURCES recording_bench.cpp
@@ -40,7 +24,7 @@ if(TARGET vivarium_console)
     SOURCES history_bench.cpp
     DEPENDS views
     EXTERNAL Qt6::Widgets)
-  foreach(program find_bench job_bench connections_bench history_bench tree_bench idle_bench value_bench review_bench recording_bench election_bench)
+  foreach(program job_bench history_bench tree_bench idle_bench recording_bench election_bench)
     target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})
   endforeach()
 endif()

@@ -1,19 +1,28 @@
-// Operates the real window for tests/bench/jobs.py. Each line of standard input is one step:
+// Operates the real window for tests/bench/jobs.py. Each line of standard input has a number of milliseconds,
+// and then one of these steps:
 //
-//   connect PORT    Opens a tab for the server on this port of 127.0.0.1.
-//   go PATH         Opens a znode.
-//   run ID          Runs a registered command.
-//   type TEXT       Types into the widget that has the focus.
-//   press KEYS      Presses a key, such as Return or Ctrl+End.
-//   click TEXT      Clicks the button whose text starts with TEXT.
-//   expect TEXT     Waits until a label or a button contains TEXT.
-//   tick            Processes events for a moment, without waiting until the console is idle.
+//   connect HOSTS    Opens a tab for these servers.
+//   go PATH          Opens a znode.
+//   run ID           Runs a registered command.
+//   click PATTERN    Clicks a button of the active window.
+//   focus PATTERN    Gives the focus to a widget of the active window.
+//   type TEXT        Types into the widget that has the focus, one character at a time.
+//   paste TEXT       Replaces the text of that widget at once.
+//   press KEYS       Presses a key, such as Return or Ctrl+End.
+//   expect PATTERN   Waits until a widget matches.
+//   gone PATTERN     Waits until no widget matches.
+//   wait MS          Only processes events.
+//   screenshot FILE  Saves an image of the active window, which helps to write a job.
 //
-// After each step, the program waits until the console is idle, and prints one line of JSON. A freeze is
-// measured as CPU time of the GUI thread, so other programs on the machine hardly affect it.
+// A PATTERN is a regular expression for the description of a visible widget; see describe(). For `click` and
+// `focus`, it must match the start. After each step, the program waits until the console has been idle for
+// the given time, and prints one line of JSON. A freeze is measured as CPU time of the GUI thread, so other
+// programs on the machine hardly affect it. The console stores its settings in the working directory.
 #include "local/lab.h"
 #include "monitor/service.h"
 #include "net/dialer.h"
+#include "net/open_files.h"
+#include "sim/sim_ensemble.h"
 #include "tests/ui/bench/program.h"
 #include "tests/ui/support/heartbeat.h"
 #include "ui/common/views/command.h"
@@ -21,9 +30,17 @@
 #include "vivarium/console.h"
 
 #include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QClipboard>
+#include <QComboBox>
+#include <QDir>
 #include <QEventLoop>
+#include <QHeaderView>
 #include <QLabel>
-#include <QTemporaryDir>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QRegularExpression>
+#include <QTabBar>
 #include <QTest>
 
 #include <iostream>
@@ -31,16 +48,16 @@
 namespace viv::test {
 namespace {
 
-constexpr int kTickMs = 50, kTimeoutMs = 30'000;
+constexpr int kTickMs = 50;
 
 double processSeconds() {
     return double(std::clock()) / CLOCKS_PER_SEC;
 }
 
 // Unlike QTest::qWait(), this function does not sleep between events.
-void processEventsForOneTick() {
+void processEventsFor(int milliseconds) {
     QEventLoop loop;
-    QTimer::singleShot(kTickMs, &loop, &QEventLoop::quit);
+    QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
     loop.exec();
 }
 
@@ -49,30 +66,45 @@ double waitUntilIdle(const QElapsedTimer& clock, int quietMs) {
     qint64 busyUntil = clock.elapsed();
     while (clock.elapsed() < busyUntil + quietMs) {
         const double before = processSeconds();
-        processEventsForOneTick();
+        processEventsFor(kTickMs);
         if ((processSeconds() - before) * 1000 > kTickMs / 10.0) busyUntil = clock.elapsed();
     }
     return double(busyUntil) / 1000;
 }
 
-QString textOf(const QWidget& widget) {
-    const bool hasText = qobject_cast<const QLabel*>(&widget) != nullptr ||
-                         qobject_cast<const QAbstractButton*>(&widget) != nullptr;
-    return hasText && widget.isVisible() ? widget.property("text").toString().remove(u'&') : QString();
+// Returns the text of a label or a button, or else "NAME: CONTENT". The result is empty for a hidden widget.
+QString describe(const QWidget* widget) {
+    if (!widget->isVisible() || qobject_cast<const QHeaderView*>(widget) != nullptr) return {};
+
+    const bool hasCaption = qobject_cast<const QLabel*>(widget) != nullptr ||
+                            qobject_cast<const QAbstractButton*>(widget) != nullptr;
+    QString text = widget->property("text").toString().remove(u'&');
+    if (hasCaption && !text.isEmpty()) return text;
+
+    const QString name = widget->accessibleName().isEmpty() ? widget->objectName() : widget->accessibleName();
+    const auto named = [&](const QString& content) { return QString(name + QStringLiteral(": ") + content); };
+    if (const auto* bar = qobject_cast<const QProgressBar*>(widget))
+        return QStringLiteral("Progress bar: %1").arg(bar->value());
+    if (const auto* box = qobject_cast<const QComboBox*>(widget)) return named(box->currentText());
+    if (const auto* tabs = qobject_cast<const QTabBar*>(widget))
+        return named(
+            QStringLiteral("%1 tabs, %2").arg(tabs->count()).arg(tabs->tabText(tabs->currentIndex())));
+    if (const auto* view = qobject_cast<const QAbstractItemView*>(widget); view && view->model() != nullptr)
+        return named(QStringLiteral("%1 rows").arg(view->model()->rowCount(view->rootIndex())));
+    if (widget->isWindow()) return QStringLiteral("Window: ") + widget->windowTitle();
+    return widget->focusPolicy() == Qt::NoFocus && !hasCaption ? QString() : named(text);
 }
 
-QStringList visibleTexts() {
-    QStringList texts;
+QStringList describeAll() {
+    QStringList descriptions;
     for (const QWidget* widget : QApplication::allWidgets())
-        texts += textOf(*widget);
-    texts.removeAll(QString());
-    return texts;
+        descriptions += describe(widget);
+    descriptions.removeAll(QString());
+    return descriptions;
 }
 
-bool waitFor(const std::function<bool()>& condition) {
-    for (const QDeadlineTimer deadline(kTimeoutMs); !condition(); processEventsForOneTick())
-        if (deadline.hasExpired()) return false;
-    return true;
+bool isShown(const QString& pattern) {
+    return !describeAll().filter(QRegularExpression(pattern)).isEmpty();
 }
 
 bool runCommand(const QString& id) {
@@ -87,96 +119,157 @@ bool runCommand(const QString& id) {
     return false;
 }
 
-bool clickButton(const QString& text) {
-    for (QWidget* widget : QApplication::activeWindow()->findChildren<QWidget*>()) {
-        auto* const button = qobject_cast<QAbstractButton*>(widget);
-        if (button == nullptr || !button->isEnabled() || !textOf(*button).startsWith(text)) continue;
-        button->click();
-        return true;
+// Returns an enabled widget of the active window whose description starts with the pattern, or null.
+template <class Widget>
+Widget* findWidget(const QString& pattern) {
+    const QWidget* const window = QApplication::activeWindow();
+    if (window == nullptr) return nullptr;
+
+    const QRegularExpression expression(QStringLiteral("^(?:%1)").arg(pattern));
+    for (Widget* widget : window->findChildren<Widget*>()) {
+        const bool isUsable = widget->isEnabled() && qobject_cast<QLabel*>(widget) == nullptr;
+        if (isUsable && describe(widget).contains(expression)) return widget;
     }
-    return false;
+    return nullptr;
 }
 
-// Returns false if the step is unknown or has failed.
-bool perform(Console& console, const QString& verb, const QString& argument) {
-    // Without a window manager, no window becomes active after a dialog has closed.
-    if (QApplication::activeWindow() == nullptr) console.window().activateWindow();
-    if (!waitFor([] { return QApplication::activeWindow() != nullptr; })) return false;
-    QWidget* const focus = QApplication::focusWidget();
+bool clickButton(const QString& pattern) {
+    auto* const button = findWidget<QAbstractButton>(pattern);
+    if (button != nullptr) button->click();
+    return button != nullptr;
+}
 
-    if (verb == u"run") return waitFor([&] { return runCommand(argument); });
-    if (verb == u"click") return waitFor([&] { return clickButton(argument); });
-    if (verb == u"expect") return waitFor([&] { return !visibleTexts().filter(argument).isEmpty(); });
-    if (verb == u"connect") {
-        zk::client::Options options;
-        options.connect = zk::client::parseConnectString("127.0.0.1:" + argument.toStdString()).value();
-        console.connectTo(options, {});
-        return waitFor([&] { return console.window().tree().model().isListed("/"); });
-    }
-    if (verb == u"go") {
-        NodeTree& tree = console.window().tree();
-        tree.model().reveal(argument.toStdString());
-        return waitFor([&] { return tree.currentPath() == argument.toStdString(); });
-    }
-    if (verb == u"type" && focus != nullptr) {
+bool focusWidget(const QString& pattern) {
+    auto* const widget = findWidget<QWidget>(pattern);
+    if (widget != nullptr) widget->setFocus();
+    return widget != nullptr;
+}
+
+// Returns false if the step is unknown.
+bool sendKeys(QWidget& receiver, const QString& verb, const QString& argument) {
+    if (verb == u"type") {
         for (const QChar character : argument) {
-            QTest::keyClicks(focus, character);
-            processEventsForOneTick();
+            QTest::keyClicks(&receiver, character);
+            processEventsFor(kTickMs);
         }
-        return true;
+    } else if (verb == u"paste") {
+        QApplication::clipboard()->setText(argument);
+        QTest::keySequence(&receiver, QKeySequence::SelectAll);
+        QTest::keySequence(&receiver, QKeySequence::Paste);
+    } else if (verb == u"press") {
+        QTest::keySequence(&receiver, QKeySequence(argument));
+    } else {
+        return false;
     }
-    if (verb == u"press" && focus != nullptr) {
-        QTest::keySequence(focus, QKeySequence(argument));
-        return true;
-    }
-    if (verb == u"tick") processEventsForOneTick();
-    return verb == u"tick";
+    return true;
 }
 
-QJsonObject measureStep(Console& console, const QString& step, int quietMs) {
-    const Heartbeat heartbeat;
-    const double before = processSeconds();
-    QElapsedTimer clock;
-    clock.start();
-    const bool hasSucceeded = perform(console, step.section(u' ', 0, 0), step.section(u' ', 1));
-    const double seconds = waitUntilIdle(clock, step == u"tick" ? kTickMs : quietMs);
-    const double cpu = processSeconds() - before;
+class Operator {
+  public:
+    Operator(Console& console, int timeoutSeconds) : console_(console), timeout_(timeoutSeconds) {}
 
-    QJsonArray commands;
-    for (const CommandAction* command : CommandAction::all())
-        commands += command->id;
-    return {{QStringLiteral("ok"), hasSucceeded},
-            {QStringLiteral("seconds"), seconds},
-            {QStringLiteral("cpu"), cpu},
-            {QStringLiteral("freeze"), heartbeat.longestWorkMs()},
-            {QStringLiteral("commands"), commands},
-            {QStringLiteral("texts"), QJsonArray::fromStringList(visibleTexts())}};
-}
+    QJsonObject measure(const QString& step, int quietMs) {
+        const Heartbeat heartbeat;
+        const double before = processSeconds();
+        QElapsedTimer clock;
+        clock.start();
+        const bool hasSucceeded = perform(step.section(u' ', 0, 0), step.section(u' ', 1));
+        const double seconds = waitUntilIdle(clock, quietMs);
+        const double cpu = processSeconds() - before;
+
+        QJsonArray commands;
+        for (const CommandAction* command : CommandAction::all())
+            commands += command->id;
+        return {{QStringLiteral("ok"), hasSucceeded},
+                {QStringLiteral("seconds"), seconds},
+                {QStringLiteral("cpu"), cpu},
+                {QStringLiteral("freeze"), heartbeat.longestWorkMs()},
+                {QStringLiteral("commands"), commands},
+                {QStringLiteral("texts"), QJsonArray::fromStringList(describeAll())}};
+    }
+
+  private:
+    // Returns false if the step is unknown or has failed.
+    bool perform(const QString& verb, const QString& argument) {
+        if (verb == u"expect") return waitFor([&] { return isShown(argument); });
+        if (verb == u"gone") return waitFor([&] { return !isShown(argument); });
+        if (verb == u"wait") {
+            processEventsFor(argument.toInt());
+            return true;
+        }
+
+        if (!waitFor([this] { return activateWindow(); })) return false;
+        if (verb == u"run") return waitFor([&] { return runCommand(argument); });
+        if (verb == u"click") return waitFor([&] { return clickButton(argument); });
+        if (verb == u"focus") return waitFor([&] { return focusWidget(argument); });
+        if (verb == u"connect") return connect(argument.toStdString());
+        if (verb == u"go") return go(argument.toStdString());
+        if (verb == u"screenshot") return QApplication::activeWindow()->grab().save(argument);
+
+        QWidget* const popup = QApplication::activePopupWidget();
+        const bool isInMenu = popup != nullptr && popup->inherits("QMenu");
+        QWidget* const receiver = isInMenu ? popup : QApplication::focusWidget();
+        return receiver != nullptr && sendKeys(*receiver, verb, argument);
+    }
+
+    // Without a window manager, no window becomes active after a dialog has closed.
+    bool activateWindow() {
+        if (QApplication::activeWindow() != nullptr) return true;
+
+        QWidget* const dialog = QApplication::activeModalWidget();
+        (dialog != nullptr ? dialog : &console_.window())->activateWindow();
+        return false;
+    }
+
+    bool connect(const std::string& hosts) {
+        zk::client::Options options;
+        options.connect = zk::client::parseConnectString(hosts).value();
+        console_.connectTo(options, {});
+        return waitFor([this] { return console_.window().tree().model().isListed("/"); });
+    }
+
+    bool go(const std::string& path) {
+        NodeTree& tree = console_.window().tree();
+        tree.model().reveal(path);
+        return waitFor([&] { return tree.currentPath() == path; });
+    }
+
+    bool waitFor(const std::function<bool()>& condition) const {
+        for (const QDeadlineTimer deadline(timeout_); !condition(); processEventsFor(kTickMs))
+            if (deadline.hasExpired()) return false;
+        return true;
+    }
+
+    Console& console_;
+    const std::chrono::seconds timeout_;
+};
 
 } // namespace
 } // namespace viv::test
 
 int main(int argc, char** argv) {
     using namespace viv;
-    test::Program program(argc, argv, {"quiet", "The milliseconds without work that end a step.", "400"});
-    const int quietMs = program.begin();
+    test::Program program(argc, argv, {"timeout", "The seconds after which a step fails.", "60"});
+    const int timeoutSeconds = program.begin();
+    QApplication::setQuitOnLastWindowClosed(false);
+    zk::net::raiseOpenFileLimit();
 
-    const QTemporaryDir folder;
-    const auto stage = zk::local::makeStage();
-    const auto dialer = zk::net::makeDialer();
     Console::Choices choices;
-    choices.settingsFile = folder.filePath(QStringLiteral("vivarium.ini"));
-    choices.labsFolder = folder.filePath(QStringLiteral("labs"));
+    choices.settingsFile = QDir::current().filePath(QStringLiteral("vivarium.ini"));
+    choices.viv = QApplication::applicationDirPath() + QStringLiteral("/viv");
+
+    const auto stage = zk::local::makeStage(zk::sim::openSimulation);
+    const auto dialer = zk::net::makeDialer();
     const auto monitors = zk::monitor::makeService();
     Console console(*stage, *dialer, choices, {.monitors = monitors.get()});
     console.open();
 
+    test::Operator user(console, timeoutSeconds);
     for (std::string line; std::getline(std::cin, line);) {
-        const QJsonObject result = test::measureStep(console, QString::fromStdString(line), quietMs);
+        const QString words = QString::fromStdString(line);
+        const QJsonObject result = user.measure(words.section(u' ', 1), words.section(u' ', 0, 0).toInt());
         std::cout << QJsonDocument(result).toJson(QJsonDocument::Compact).toStdString() << '\n' << std::flush;
     }
 
-    // Closing the console could wait for an answer about unsaved edits.
-    QDir(folder.path()).removeRecursively();
-    std::_Exit(0);
+    std::_Exit(0); // Closing the console could wait for an answer about unsaved edits.
 }
