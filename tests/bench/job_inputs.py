@@ -113,7 +113,7 @@ def write_line(folder: pathlib.Path, size: int, choices: random.Random) -> list[
 def write_large_value(folder: pathlib.Path, size: int, choices: random.Random) -> list[str]:
     with open(folder / "zoo.cfg", "a") as config:
         config.write("jute.maxbuffer=50000000\n")
-    text = json.dumps([settings(choices) for _ in range(max(size, 15_000))])  # The editor shows a smaller value without asking.
+    text = json.dumps([settings(choices) for _ in range(size)])
     return write_value(folder, text, text[:-1] + ", 1]")
 
 
@@ -271,6 +271,7 @@ def write_attempts(title: str, solution: list[str], folder: pathlib.Path, size: 
 
 
 TREE = Input("tree", 10_000, write_tree)  # Small JSON values with a password, 100 below each parent.
+TRACKABLE = Input("small tree", 4_000, write_tree)  # Ten times this size is still within the limit of tracking.
 QUEUE = Input("queue", 5_000, write_queue)  # The children of one znode.
 CHAIN = Input("deep", 50, write_chain)  # The levels of one path.
 LINES = Input("lines", 1_200, write_lines)  # 90 kB of YAML. A quarter of the lines differ in the file "other".
@@ -296,7 +297,7 @@ SESSIONS = Input("sessions", 100, lambda folder, _, choices: write_lab(folder, 1
 PROJECT = Input("seed", 10_000, write_project, start="")  # A vivarium.yaml that imports the znodes of TREE.
 PYTEST = Input("pytest seed", 10_000, write_pytest, start="", needs_tools=True)
 JUNIT = Input("JUnit seed", 10_000, write_junit, start="", needs_tools=True)
-COUNT = Input("count", 500, write_nothing)  # An empty server. The job creates this many things.
+COUNT = Input("count", 200, write_nothing)  # An empty server. The job creates this many things.
 RECORDING = Input("recording", 20, write_recording, start="")  # Elections of five servers, with 267 events each.
 LESSON = Input("lesson", 10, write_lesson, start="")  # Its steps.
 EXERCISE = Input("exercise", 4, write_exercise, start="")  # The actions of an attempt.

@@ -56,7 +56,7 @@ COMMAND_JOBS = [
     Job("shell admin -p {port+10} dump; prints worker-", [SESSIONS], title="`viv shell admin dump`"),
     Job("health; prints Writes per second", [TREE, QUEUE], status=4),
     Job("health; prints Writes per second", [SESSIONS], status=5),
-    Job("bench nodes --count {size}0; prints {size}", [COUNT]),
+    Job("bench nodes --count {size}00; prints {size}|,000", [COUNT]),
     Job("server restart zoo.cfg; shell ls /; prints data", [HISTORY]),
     Job("sh viv server run zoo.cfg & until viv shell --server {server} ls /\ndo sleep 0.01\ndone && kill $! && wait; prints data",
         [HISTORY], "server stop zoo.cfg", title="`viv server run`"),
@@ -74,7 +74,8 @@ COMMAND_JOBS = [
     Job("ensemble logs; ensemble trace --last 10000; prints setData", [LAB], f"{LAB_UP}; {FLOOD}"),
     Job("sh viv shell --lab lab replace /data .example .test & viv ensemble record out.jsonl --seconds 2 && wait && grep -c End out.jsonl",
         [LAB], LAB_UP, title="`viv ensemble record`"),
-    Job("ensemble sessions; ensemble expire all; shell ls /data; prints ^.app0.$", [SESSIONS]),
+    Job("ensemble sessions; prints 0x", [SESSIONS]),
+    Job("ensemble expire all; shell ls /data; prints ^.app0.$", [SESSIONS]),
     Job("ensemble run -- viv shell ls /; prints data", [PROJECT]),
 
     Job("inspect log data; prints delete", [HISTORY]),
@@ -89,8 +90,8 @@ COMMAND_JOBS = [
     Job("lesson check lesson.yaml; lesson run lesson.yaml; prints Write 2", [LESSON]),
     *(Job(f"lesson grade --csv {source.name} attempts/*.json; prints 2.json", [source]) for source in ATTEMPTS),
 
-    *(Job(f"sh library_bench {name} {size} {{server}}; prints done", [COUNT], title=f"library: {name}")
-      for name, size in (("client", "{size}0"), ("queue", "{size}"), ("group", "{size}"), ("lock", "{size}"), ("ensemble", "{size}0"))),
+    *(Job(f"sh library_bench {name} {{size}} {{server}}; prints done", [COUNT], title=f"library: {name}")
+      for name in ("client", "queue", "group", "lock", "ensemble")),
     Job("sh /usr/bin/python3 -m pytest -p pytest_vivarium.plugin test_seed.py; prints 1 passed", [PYTEST], title="pytest: a failover"),
     Job("sh java @java-options Starts vivarium 1", [JUNIT], title="JUnit: a test"),
 ]

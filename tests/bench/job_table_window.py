@@ -1,7 +1,7 @@
 """The jobs of the window, for job_table.py."""
 from job import Job
 from job_inputs import (ADMIN_SERVER, CHAIN, CONNECTIONS, DUBBO, EDITS, EXERCISE, HISTORY, IMAGE, JAVA, KAFKA, LAB, LAB_UP,
-                        LARGE_VALUE, LESSON, LINE, LINES, LOG, QUEUE, RECORDING, SESSIONS, TABS, TREE, VALUES, VERSIONS, Input)
+                        LARGE_VALUE, LESSON, LINE, LINES, LOG, QUEUE, RECORDING, SESSIONS, TABS, TRACKABLE, TREE, VALUES, VERSIONS, Input)
 
 
 def window(title: str, inputs: list[Input], setup: str, work: str) -> Job:
@@ -21,7 +21,7 @@ DELETE = "run znode.delete; click Delete; expect deleted"
 UNDO = "run tree.focus; run changes.undo; expect You can undo; press Return; expect Undone"
 EDIT = "go /data; press Alt+0"  # The first key also registers the commands of the znode's tabs.
 TYPE = "focus Value as text; press Ctrl+End; press Space"
-SHOW_ALL = f"{EDIT}; click Show all"
+SHOW_ALL = f"{EDIT}; run window.find; press Escape; press Alt+0"  # A search shows the whole of a large value, which allows edits.
 RESULTS = f"{OPEN}; run znode.searchSubtree; type 1; press Return; expect searched; focus Search results"
 CHILDREN = f"{EDIT}; run znode.tab.ChildrenPage; focus Children:"
 COMPARE = "focus Source path; paste /data; focus Destination path; paste /copy; press Return; expect Affected znodes: [1-9]"
@@ -56,9 +56,9 @@ WINDOW_JOBS = [
     window("export marked", [QUEUE], MARK, "run znode.export; type o.txt; press Return; expect xported"),
     window("import", [TREE], "shell deleteall /data; go /; run tree.focus",
            "run znode.import; type export.txt; press Return; click Import; expect Undo"),
-    window("track", [TREE], OPEN, "run znode.track; click Track; expect Tracking /data ."),
+    window("track", [TRACKABLE], OPEN, "run znode.track; click Track; expect Tracking /data ."),
     window("open a value", VALUES, "", "go /data; expect Version 0"),
-    window("edit and save", VALUES, f"{EDIT}; run window.find; press Escape; press Alt+0",
+    window("edit and save", VALUES, SHOW_ALL,
            "press Ctrl+End; press Space; run value.review; press Escape; run value.save; expect Version 1"),
     window("find in a value", VALUES, EDIT,
            "run window.find; type port; press Return; run value.nextMatch; run value.previousMatch; expect 1 of|2 of"),
@@ -70,10 +70,12 @@ WINDOW_JOBS = [
     window("open tabs", [TABS], "", "replay; run connection.next; run connection.previous; run connection.close"),
     window("theme and zoom", [TABS], "replay", "run theme.dark; run window.zoomIn"),
 
-    window("rename", [TREE, QUEUE], OPEN, "run znode.rename; paste /renamed; press Return; click Move|Rename; expect Undo; go /renamed"),
+    window("rename", [TREE, QUEUE], OPEN,
+           "run znode.rename; paste /renamed; press Return; click Move; expect Undo; go /renamed"),
     window("duplicate", [TREE, KAFKA], OPEN, "run znode.duplicate; paste /copy; press Return; click Copy [0-9]; expect Undo; go /copy"),
     window("upload", [TREE], "shell export -format folder /data folder; go /target; run tree.focus",
-           f"{choose('znode.upload', 'folder')}; click Upload; expect Undo; click Close; run tree.focus; run znode.uploadAgain; expect All"),
+           f"{choose('znode.upload', 'folder')}; click Import; expect Undo; "
+           "run tree.focus; run znode.uploadAgain; expect nothing to change"),
     window("select all and delete", [QUEUE], f"{OPEN}; press Right; press Down",
            "run tree.selectAll; run marks.delete; click Delete; expect deleted"),
     window("scroll, filter and select in a review", [TREE], f"{OPEN}; run znode.delete",
@@ -90,31 +92,33 @@ WINDOW_JOBS = [
     window("copy and delete children", [QUEUE], CHILDREN,
            "press Ctrl+A; run children.copy; run children.delete; click Delete; expect deleted"),
     window("bookmarks", [EDITS], "replay", "run tree.bookmarks"),
-    window("Changes panel", [TREE], f"{OPEN}; {DELETE}; click Close", "run panel.changes; expect Change history: 1"),
-    window("Tracked panel", [TREE], f"{OPEN}; run znode.track; click Track; expect Tracking /data .",
-           f"run panel.tracked; {FLOOD}; expect Tracked changes: [1-9]"),
+    window("Changes panel", [TREE], f"{OPEN}; {DELETE}", "run panel.changes; expect Change history: 1"),
+    window("Tracked panel", [TRACKABLE], f"{OPEN}; run znode.track; click Track; expect Tracking /data .",
+           f"run panel.shell; run panel.tracked; {FLOOD}; expect Tracked changes: [1-9]"),
 
-    window("reformat", [LINE], EDIT, "run value.indent; run value.check; run value.compact; run value.indent; run value.discard"),
-    window("read a value in other ways", VALUES, EDIT,
+    window("reformat", [LINE], f"{SHOW_ALL}; run value.asStored",
+           "run value.indent; run value.check; run value.compact; run value.indent; run value.discard"),
+    window("read a value in other ways", [LINE], EDIT,
            "run value.asStored; run value.view2; run value.view1; run value.codecRule; expect Window: Codec"),
     window("view an image", [IMAGE], "", f"{EDIT}; run value.view2; run value.view3; expect 900"),
     window("view Java objects", [JAVA], "", f"{EDIT}; run value.view2; run value.view4; expect outline of Java"),
     window("replace in a value", VALUES, EDIT,
            "run value.replace; focus Find in this; paste example; focus Replace with; paste test; click Replace all; expect Replaced"),
     window("save and load a file", VALUES, EDIT,
-           f"{choose('value.toFile', 'saved')}; expect Saved; {choose('value.fromFile', 'other')}; run value.save; expect Version 1"),
-    window("recreate", VALUES, f"{EDIT}; {TYPE}; shell delete /data", "run value.recreate; click Recreate; expect Version 0"),
-    window("merge a conflict", VALUES, f"{EDIT}; {TYPE}; replay", "run value.save; expect Window: .*another client"),
-    window("pending changes", [LINES], f"{EDIT}; {TYPE}",
-           "run value.collect; go /target; run value.collectDeletion; run panel.changes; run changes.commit; click Commit; expect Undo"),
-    window("discard pending changes", [LINES], f"{EDIT}; {TYPE}; run value.collect; run panel.changes",
+           f"{choose('value.toFile', '~/saved')}; expect Saved; {choose('value.fromFile', '~/other')}; run value.save; expect Version 1"),
+    window("recreate", VALUES, f"{SHOW_ALL}; {TYPE}; shell delete /data", "run value.recreate; shell ls /; prints data"),
+    window("merge a conflict", VALUES, f"{SHOW_ALL}; {TYPE}; replay", "run value.save; expect Window: .*another client"),
+    window("pending changes", [LINES], f"{SHOW_ALL}; {TYPE}",
+           "run value.collect; go /target; run value.collectDeletion; run panel.changes; run changes.commit; "
+           "click (Commit|Apply|Delete|Save).* [0-9]; gone changes are pending"),
+    window("discard pending changes", [LINES], f"{SHOW_ALL}; {TYPE}; run value.collect; run panel.changes",
            "run changes.discard; click Discard changes; gone is pending"),
-    window("open and search", [LARGE_VALUE], "", f"{SHOW_ALL}; run window.find; type port; expect 1 of"),
-    window("edit, undo and reformat", [LARGE_VALUE], SHOW_ALL, f"{TYPE}; press Ctrl+Z; run value.indent; press Ctrl+Z"),
-    window("merge and save", [LARGE_VALUE], f"{SHOW_ALL}; focus Value as text; press Ctrl+Home; press Space; replay",
+    window("open and search", [LARGE_VALUE], "", f"{EDIT}; run window.find; type port; expect 1 of"),
+    window("edit, undo and show as stored", [LARGE_VALUE], SHOW_ALL, f"{TYPE}; press Ctrl+Z; run value.asStored; run value.asStored"),
+    window("merge and save", [LARGE_VALUE], f"{SHOW_ALL}; focus Value as text; press Ctrl+Home; press Right; type 7,; replay",
            "run value.save; click Merge and save; expect Version 2"),
     window("value tabs", [EDITS], "replay",
-           "run valueTab.next; run valueTab.next; run valueTab.previous; run valueTab.beside; run value.saveAll; click Save [0-9]; "
+           "run valueTab.next; run valueTab.next; run valueTab.previous; run valueTab.beside; run value.saveAll; click Commit; "
            "expect Undo"),
 
     window("Health", [TREE, SESSIONS], "",
@@ -135,7 +139,7 @@ WINDOW_JOBS = [
            "run directory.download; focus .*[pP]ort; paste {port+1}; focus adminUser; paste super; focus adminPassword; paste secret; "
            "click Download and open; expect TREE AT"),
     window("past states", [HISTORY], DIRECTORY,
-           "focus Time or zxid; paste 0x5; press Return; expect TREE AT 0x5; click Go to the latest|Latest; "
+           "focus Time or zxid; paste 0x5; press Return; expect TREE AT 0.5$; click Go to the latest|Latest; "
            "focus Filter for the transactions; paste op:delete; press Return; expect [0-9] of [0-9]"),
     window("find deleted znodes", [HISTORY], DIRECTORY,
            "click Find deleted; type service1; expect Deleted znodes: [1-9]; click Show tree before; expect marked"),
@@ -154,11 +158,13 @@ WINDOW_JOBS = [
     window("open saved connections", [CONNECTIONS], SELECT_SAVED, "run saved.open; run connection.close; run saved.newTab"),
     window("other themes and zooms", [TABS], "replay; run theme.dark",
            "run theme.light; run theme.contrast; run theme.next; run window.zoomOut; run window.zoomReset"),
-    window("quit and reopen tabs", [TABS], "replay", "run window.quit; gone Window:; reopen; run window.reopenTabs; expect tabs"),
+    window("quit and reopen tabs", [TABS], "replay",
+           "run window.quit; expect not connected; reopen; run window.reopenTabs; expect ^connected to"),
 
     window("start and close a lab", [LAB], "", f"run lab.saved; press Escape; {OPEN_LAB}; run lab.close; gone 3 of 3"),
     window("restart a lab", [LAB], OPEN_LAB,
-           "run lab.all.stop; expect 0 of 3; run lab.all.start; expect 3 of 3; run lab.all.restart; expect 3 of 3; run lab.replayElection"),
+           "run lab.all.stop; expect The lab is stopped; run lab.all.start; expect 3 of 3; run lab.all.restart; "
+           "expect 3 of 3; run lab.replayElection"),
     window("add servers", [LAB], OPEN_LAB,
            "run lab.addServer; click Add server; expect 4 of 4; run lab.addObserver; click Add observer; expect 1 of 1 observer"),
     window("wipe a lab", [LAB], OPEN_LAB, "run lab.settings; press Escape; run lab.wipe; expect will be deleted; click Wipe data"),

@@ -119,28 +119,25 @@ bool runCommand(const QString& id) {
     return false;
 }
 
-// Returns an enabled widget of the active window whose description starts with the pattern, or null.
+// Returns an enabled widget of the window whose description starts with the pattern, or null.
 template <class Widget>
-Widget* findWidget(const QString& pattern) {
-    const QWidget* const window = QApplication::activeWindow();
-    if (window == nullptr) return nullptr;
-
+Widget* findWidget(const QWidget& window, const QString& pattern) {
     const QRegularExpression expression(QStringLiteral("^(?:%1)").arg(pattern));
-    for (Widget* widget : window->findChildren<Widget*>()) {
+    for (Widget* widget : window.findChildren<Widget*>()) {
         const bool isUsable = widget->isEnabled() && qobject_cast<QLabel*>(widget) == nullptr;
         if (isUsable && describe(widget).contains(expression)) return widget;
     }
     return nullptr;
 }
 
-bool clickButton(const QString& pattern) {
-    auto* const button = findWidget<QAbstractButton>(pattern);
+bool clickButton(const QWidget& window, const QString& pattern) {
+    auto* const button = findWidget<QAbstractButton>(window, pattern);
     if (button != nullptr) button->click();
     return button != nullptr;
 }
 
-bool focusWidget(const QString& pattern) {
-    auto* const widget = findWidget<QWidget>(pattern);
+bool focusWidget(const QWidget& window, const QString& pattern) {
+    auto* const widget = findWidget<QWidget>(window, pattern);
     if (widget != nullptr) widget->setFocus();
     return widget != nullptr;
 }
@@ -198,27 +195,29 @@ class Operator {
             return true;
         }
 
-        if (!waitFor([this] { return activateWindow(); })) return false;
+        if (QApplication::activeWindow() == nullptr) {
+            frontWindow().activateWindow();
+            processEventsFor(1);
+        }
         if (verb == u"run") return waitFor([&] { return runCommand(argument); });
-        if (verb == u"click") return waitFor([&] { return clickButton(argument); });
-        if (verb == u"focus") return waitFor([&] { return focusWidget(argument); });
+        if (verb == u"click") return waitFor([&] { return clickButton(frontWindow(), argument); });
+        if (verb == u"focus") return waitFor([&] { return focusWidget(frontWindow(), argument); });
         if (verb == u"connect") return connect(argument.toStdString());
         if (verb == u"go") return go(argument.toStdString());
-        if (verb == u"screenshot") return QApplication::activeWindow()->grab().save(argument);
+        if (verb == u"screenshot") return frontWindow().grab().save(argument);
 
         QWidget* const popup = QApplication::activePopupWidget();
         const bool isInMenu = popup != nullptr && popup->inherits("QMenu");
-        QWidget* const receiver = isInMenu ? popup : QApplication::focusWidget();
-        return receiver != nullptr && sendKeys(*receiver, verb, argument);
+        QWidget* const receiver = isInMenu ? popup : frontWindow().focusWidget();
+        return sendKeys(receiver != nullptr ? *receiver : frontWindow(), verb, argument);
     }
 
-    // Without a window manager, no window becomes active after a dialog has closed.
-    bool activateWindow() {
-        if (QApplication::activeWindow() != nullptr) return true;
+    // Without a window manager, no window may be active after a dialog has closed.
+    QWidget& frontWindow() {
+        if (QWidget* const active = QApplication::activeWindow()) return *active;
 
         QWidget* const dialog = QApplication::activeModalWidget();
-        (dialog != nullptr ? dialog : &console_.window())->activateWindow();
-        return false;
+        return dialog != nullptr ? *dialog : console_.window();
     }
 
     bool connect(const std::string& hosts) {
