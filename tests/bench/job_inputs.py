@@ -18,7 +18,7 @@ from collections.abc import Callable, Iterable
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(SOURCE / "tests/applications"))
 
-import maven  # type: ignore[import]  # noqa: E402
+import maven  # noqa: E402
 
 SERVER = "server start zoo.cfg"
 LAB_UP = "ensemble up --detach"
@@ -113,7 +113,7 @@ def write_line(folder: pathlib.Path, size: int, choices: random.Random) -> list[
 def write_large_value(folder: pathlib.Path, size: int, choices: random.Random) -> list[str]:
     with open(folder / "zoo.cfg", "a") as config:
         config.write("jute.maxbuffer=50000000\n")
-    text = json.dumps([settings(choices) for _ in range(size)])
+    text = json.dumps([settings(choices) for _ in range(size)]).replace("password", "checksum")  # So many secrets prevent edits.
     return write_value(folder, text, text[:-1] + ", 1]")
 
 
@@ -147,7 +147,8 @@ def write_edits(folder: pathlib.Path, size: int, choices: random.Random) -> list
 
 
 def write_connections(folder: pathlib.Path, size: int, _: random.Random) -> list[str]:
-    connections = [{"name": f"service-{number}", "group": f"Team {number // 20}", "hosts": f"127.0.0.1:1/service{number}"}
+    port = (folder / "zoo.cfg").read_text().split("clientPort=")[1].split()[0]
+    connections = [{"name": f"service-{number}", "group": f"Team {number // 20}", "hosts": f"127.0.0.1:{port}/service{number}"}
                    for number in range(size)]
     (folder / "connections.json").write_text(json.dumps({"format": "vivarium-connections", "version": 1, "connections": connections}))
     return []
@@ -299,6 +300,7 @@ PYTEST = Input("pytest seed", 10_000, write_pytest, start="", needs_tools=True)
 JUNIT = Input("JUnit seed", 10_000, write_junit, start="", needs_tools=True)
 COUNT = Input("count", 200, write_nothing)  # An empty server. The job creates this many things.
 RECORDING = Input("recording", 20, write_recording, start="")  # Elections of five servers, with 267 events each.
+SHORT_RECORDING = Input("short recording", 1, write_recording, start="")
 LESSON = Input("lesson", 10, write_lesson, start="")  # Its steps.
 EXERCISE = Input("exercise", 4, write_exercise, start="")  # The actions of an attempt.
 OVERSIZED = Input("oversized", 1, write_oversized)

@@ -196,8 +196,7 @@ class Sandbox:
             return Cancellation(shows_progress, time.monotonic() - requested)
 
     def cancel_in_window(self, step: str, seconds: float) -> Cancellation | None:
-        if not step.startswith(("expect", "gone")):
-            self.send(step, 0)
+        self.send(step, 0)
         earlier = self.send(f"wait {(seconds - PROGRESS_SECONDS) * 1000:.0f}", 0)["texts"]
         texts = self.send(f"wait {PROGRESS_SECONDS * 1000:.0f}", 0)["texts"]
 

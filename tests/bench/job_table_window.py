@@ -1,7 +1,8 @@
 """The jobs of the window, for job_table.py."""
 from job import Job
 from job_inputs import (ADMIN_SERVER, CHAIN, CONNECTIONS, DUBBO, EDITS, EXERCISE, HISTORY, IMAGE, JAVA, KAFKA, LAB, LAB_UP,
-                        LARGE_VALUE, LESSON, LINE, LINES, LOG, QUEUE, RECORDING, SESSIONS, TABS, TRACKABLE, TREE, VALUES, VERSIONS, Input)
+                        LARGE_VALUE, LESSON, LINE, LINES, LOG, QUEUE, RECORDING, SERVER, SESSIONS, SHORT_RECORDING, TABS, TRACKABLE, TREE,
+                        VALUES, VERSIONS, Input)
 
 
 def window(title: str, inputs: list[Input], setup: str, work: str) -> Job:
@@ -20,7 +21,7 @@ MOVE = f"{PASTE}; click Move; expect moved"
 DELETE = "run znode.delete; click Delete; expect deleted"
 UNDO = "run tree.focus; run changes.undo; expect You can undo; press Return; expect Undone"
 EDIT = "go /data; press Alt+0"  # The first key also registers the commands of the znode's tabs.
-TYPE = "focus Value as text; press Ctrl+End; press Space"
+TYPE = "focus Value as text; press Ctrl+End; press Space; expect 1 unsaved edit"
 SHOW_ALL = f"{EDIT}; run window.find; press Escape; press Alt+0"  # A search shows the whole of a large value, which allows edits.
 RESULTS = f"{OPEN}; run znode.searchSubtree; type 1; press Return; expect searched; focus Search results"
 CHILDREN = f"{EDIT}; run znode.tab.ChildrenPage; focus Children:"
@@ -110,13 +111,14 @@ WINDOW_JOBS = [
     window("merge a conflict", VALUES, f"{SHOW_ALL}; {TYPE}; replay", "run value.save; expect Window: .*another client"),
     window("pending changes", [LINES], f"{SHOW_ALL}; {TYPE}",
            "run value.collect; go /target; run value.collectDeletion; run panel.changes; run changes.commit; "
-           "click (Commit|Apply|Delete|Save).* [0-9]; gone changes are pending"),
+           "click Change 1; gone changes are pending"),
     window("discard pending changes", [LINES], f"{SHOW_ALL}; {TYPE}; run value.collect; run panel.changes",
            "run changes.discard; click Discard changes; gone is pending"),
     window("open and search", [LARGE_VALUE], "", f"{EDIT}; run window.find; type port; expect 1 of"),
     window("edit, undo and show as stored", [LARGE_VALUE], SHOW_ALL, f"{TYPE}; press Ctrl+Z; run value.asStored; run value.asStored"),
-    window("merge and save", [LARGE_VALUE], f"{SHOW_ALL}; focus Value as text; press Ctrl+Home; press Right; type 7,; replay",
-           "run value.save; click Merge and save; expect Version 2"),
+    window("merge and save", [LARGE_VALUE],
+           f"{SHOW_ALL}; focus Value as text; press Ctrl+Home; press Right; type 7,; expect 1 unsaved edit; replay",
+           "run value.save; focus Resolution of conflict; press Down; click Merge and save; expect Version 2"),
     window("value tabs", [EDITS], "replay",
            "run valueTab.next; run valueTab.next; run valueTab.previous; run valueTab.beside; run value.saveAll; click Commit; "
            "expect Undo"),
@@ -155,10 +157,11 @@ WINDOW_JOBS = [
            "run saved.markProduction; run saved.moveToGroup; paste All; press Return; press Ctrl+A; run connection.remove"),
     window("export connections", [CONNECTIONS], f"{SELECT_SAVED}; press Ctrl+A",
            "run saved.export; press Escape; run connections.export; click Export [0-9]; paste o.json; press Return; expect Exported"),
-    window("open saved connections", [CONNECTIONS], SELECT_SAVED, "run saved.open; run connection.close; run saved.newTab"),
+    window("open saved connections", [CONNECTIONS], f"{SERVER}; {SELECT_SAVED}",
+           "run saved.open; expect ^connected to; run connection.close; run saved.newTab; expect ^connected to"),
     window("other themes and zooms", [TABS], "replay; run theme.dark",
            "run theme.light; run theme.contrast; run theme.next; run window.zoomOut; run window.zoomReset"),
-    window("quit and reopen tabs", [TABS], "replay",
+    window("quit and reopen tabs", [CONNECTIONS], f"{SERVER}; {SELECT_SAVED}; run saved.open",
            "run window.quit; expect not connected; reopen; run window.reopenTabs; expect ^connected to"),
 
     window("start and close a lab", [LAB], "", f"run lab.saved; press Escape; {OPEN_LAB}; run lab.close; gone 3 of 3"),
@@ -178,8 +181,8 @@ WINDOW_JOBS = [
            "run classroom.nextNote; run classroom.previousNote"),
     window("save and compare a recording", [RECORDING], RECORDED,
            f"{choose('recording.save', 'o.jsonl')}; {choose('recording.compare', 'o.jsonl')}"),
-    window("export a recording", [RECORDING], RECORDED, f"{choose('recording.export', 'o.html')}; expect o.html"),
-    window("export all replays", [RECORDING], RECORDED, f"{choose('recording.exportAll', 'o.html')}; expect o.html"),
+    window("export a recording", [SHORT_RECORDING], RECORDED, f"{choose('recording.export', 'o.html')}; expect o.html"),
+    window("export all replays", [SHORT_RECORDING], RECORDED, f"{choose('recording.exportAll', 'o.html')}; expect o.html"),
     window("lesson", [LESSON], "", f"{OPEN_LESSON}; run classroom.next; run classroom.play; run classroom.fork"),
     window("exercise", [EXERCISE], f"{choose('lesson.open', 'lesson.yaml')}; replay",
            f"run exercise.wait; run exercise.hint; run exercise.undo; {choose('exercise.save', 'o.json')}; sh grep wait o.json"),

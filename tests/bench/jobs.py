@@ -11,7 +11,8 @@ There are three tables:
 
 PATTERN is a regular expression that selects rows by their names. Each run has a new local server. The jobs need job_bench and
 library_bench next to viv, which the target `benchmarks` builds. Prints Markdown, and exits with status 1 if a job fails or
-misses a target, or if the table does not account for a command. Requires Linux.
+misses a target, or if the table does not account for a command. Freezes and growth are measured in CPU time, but the other
+results need an idle machine. Requires Linux.
 """
 import argparse
 import contextlib
@@ -108,7 +109,7 @@ class Bench:
     def cancel_longest_step(self, job: Job, source: Input, size: int, costs: list[Cost]) -> Cancellation | None:
         """Repeats the job up to the middle of its longest step. Returns None if no step takes over a second."""
         def can_cancel(step: str) -> bool:
-            return is_window_step(step) == job.uses_window and not step.startswith(("sh ", "type ", "wait "))
+            return is_window_step(step) == job.uses_window and not step.startswith(("sh ", "type ", "wait ", "expect ", "gone "))
 
         place = max(range(len(costs)), key=lambda at: costs[at].seconds * can_cancel(costs[at].step))
         longest = costs[place]
