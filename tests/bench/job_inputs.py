@@ -301,6 +301,7 @@ JUNIT = Input("JUnit seed", 10_000, write_junit, start="", needs_tools=True)
 COUNT = Input("count", 200, write_nothing)  # An empty server. The job creates this many things.
 RECORDING = Input("recording", 20, write_recording, start="")  # Elections of five servers, with 267 events each.
 SHORT_RECORDING = Input("short recording", 1, write_recording, start="")
+SIMULATION = Input("simulation", 2, write_nothing, start="")  # The seconds for which it has run.
 LESSON = Input("lesson", 10, write_lesson, start="")  # Its steps.
 EXERCISE = Input("exercise", 4, write_exercise, start="")  # The actions of an attempt.
 OVERSIZED = Input("oversized", 1, write_oversized)

@@ -1,8 +1,8 @@
 """The jobs of the window, for job_table.py."""
 from job import Job
 from job_inputs import (ADMIN_SERVER, CHAIN, CONNECTIONS, DUBBO, EDITS, EXERCISE, HISTORY, IMAGE, JAVA, KAFKA, LAB, LAB_UP,
-                        LARGE_VALUE, LESSON, LINE, LINES, LOG, QUEUE, RECORDING, SERVER, SESSIONS, SHORT_RECORDING, TABS, TRACKABLE, TREE,
-                        VALUES, VERSIONS, Input)
+                        LARGE_VALUE, LESSON, LINE, LINES, LOG, QUEUE, RECORDING, SERVER, SESSIONS, SHORT_RECORDING, SIMULATION, TABS,
+                        TRACKABLE, TREE, VALUES, VERSIONS, Input)
 
 
 def window(title: str, inputs: list[Input], setup: str, work: str) -> Job:
@@ -183,7 +183,9 @@ WINDOW_JOBS = [
            f"{choose('recording.save', 'o.jsonl')}; {choose('recording.compare', 'o.jsonl')}"),
     window("export a recording", [SHORT_RECORDING], RECORDED, f"{choose('recording.export', 'o.html')}; expect o.html"),
     window("export all replays", [SHORT_RECORDING], RECORDED, f"{choose('recording.exportAll', 'o.html')}; expect o.html"),
-    window("lesson", [LESSON], "", f"{OPEN_LESSON}; run classroom.next; run classroom.play; run classroom.fork"),
+    window("lesson", [LESSON], "", f"{OPEN_LESSON}; run classroom.next; run classroom.play; expect Step 2 of"),
+    window("fork a simulation", [SIMULATION], "run workspace.classroom; wait {size}000",
+           "run classroom.previous; run classroom.fork; expect Started ending 2"),
     window("exercise", [EXERCISE], f"{choose('lesson.open', 'lesson.yaml')}; replay",
            f"run exercise.wait; run exercise.hint; run exercise.undo; {choose('exercise.save', 'o.json')}; sh grep wait o.json"),
 ]
