@@ -198,10 +198,11 @@ class Sandbox:
     def cancel_in_window(self, step: str, seconds: float) -> Cancellation | None:
         self.send(step, 0)
         earlier = self.send(f"wait {(seconds - PROGRESS_SECONDS) * 1000:.0f}", 0)["texts"]
-        texts = self.send(f"wait {PROGRESS_SECONDS * 1000:.0f}", 0)["texts"]
+        self.send(f"wait {PROGRESS_SECONDS * 1000 - 100:.0f}", 0)
+        latest = self.send("wait 100", 0)
 
+        texts, is_busy = latest["texts"], latest["cpu"] > 0.01
         has_bar = any(text.startswith("Progress bar") for text in texts)
-        is_busy = self.send("wait 100", 0)["cpu"] > 0.01
         if not has_bar and not is_busy:
             return None
 
