@@ -56,6 +56,9 @@ double processSeconds() {
 
 // Unlike QTest::qWait(), this function does not sleep between events.
 void processEventsFor(int milliseconds) {
+    // A step runs outside an event loop, so the loop below would not delete the dialogs that it has closed.
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+
     QEventLoop loop;
     QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
     loop.exec();
