@@ -1,6 +1,7 @@
 #include "lines/line_merge.h"
 
 #include "base/assert.h"
+#include "lines/key_order.h"
 #include "lines/merge_keys.h"
 
 #include <algorithm>
@@ -27,24 +28,69 @@ std::ptrdiff_t shiftBehind(const Change& change) {
     return std::ptrdiff_t(change.bTo) - std::ptrdiff_t(change.aTo);
 }
 
-// Divides the lines that only one side has inserted into their settings, so that a conflict about one of them
-// does not affect the others.
-std::vector<MergePlace> withSingleInsertions(const std::vector<MergePlace>& places,
-                                             const PerVersion<MergeKeys>& keys) {
+// Divides a range of lines into its settings, each with its nested lines. In a text without names, each line
+// is a setting, unless brackets join them.
+std::vector<MergePlace::Lines> settingsIn(MergePlace::Lines range, const Lines& lines, const MergeKeys& version,
+                                          syntax::Syntax syntax) {
+    const auto hasBracket = [syntax](std::string_view line) { return bracketsOpenedBy(line, syntax) != 0; };
+    const bool hasBrackets = std::ranges::any_of(std::span(lines).subspan(range.from, range.to - range.from), hasBracket);
+
+    std::vector<MergePlace::Lines> settings;
+    for (std::size_t line = range.from; line < range.to; ++line) {
+        const LineKey& key = version.keys[line];
+        const bool mayStart = key.isNamed || (version.subjects[line] != 0 && !hasBrackets);
+        if (settings.empty() || (mayStart && key.depth <= version.keys[settings.back().from].depth))
+            settings.push_back({line, line});
+        ++settings.back().to;
+    }
+    return settings;
+}
+
+// Returns true if the settings are siblings at this depth, so that any of them can be kept without the others.
+bool areAtDepth(const std::vector<MergePlace::Lines>& settings, const MergeKeys& version, std::size_t depth) {
+    return std::ranges::all_of(settings, [&](const MergePlace::Lines& setting) {
+        const auto keys = std::span(version.keys).subspan(setting.from, setting.to - setting.from);
+        return keys.front().depth == depth && std::ranges::min(keys, {}, &LineKey::depth).depth == depth;
+    });
+}
+
+// Divides the places that only one side has changed into the settings that it has removed and inserted, so
+// that a conflict about one of them does not affect the others.
+std::vector<MergePlace> withSingleChanges(const std::vector<MergePlace>& places, const PerVersion<MergeKeys>& keys,
+                                          const PerVersion<Lines>& lines, syntax::Syntax syntax) {
     const auto& [baseKeys, myKeys, theirKeys] = keys;
+    const auto& [baseLines, myLines, theirLines] = lines;
     std::vector<MergePlace> divided;
     for (const MergePlace& place : places) {
-        divided.push_back(place);
-        if (place.byMine == place.byTheirs || place.base.from < place.base.to) continue;
+        const auto changed = place.byMine ? &MergePlace::mine : &MergePlace::theirs;
+        const auto kept = place.byMine ? &MergePlace::theirs : &MergePlace::mine;
+        const MergeKeys& changedKeys = place.byMine ? myKeys : theirKeys;
+        const auto removed = settingsIn(place.base, baseLines, baseKeys, syntax);
+        const auto inserted = settingsIn(place.*changed, place.byMine ? myLines : theirLines, changedKeys, syntax);
 
-        const auto inserted = place.byMine ? &MergePlace::mine : &MergePlace::theirs;
-        const std::vector<LineKey>& lines = (place.byMine ? myKeys : theirKeys).keys;
-        for (std::size_t line = (place.*inserted).from + 1; line < (place.*inserted).to; ++line) {
-            const bool isNested = lines[line].depth > lines[(divided.back().*inserted).from].depth;
-            if (isNested || !lines[line].isNamed) continue;
+        const std::size_t depth = removed.empty() ? 0 : baseKeys.keys[place.base.from].depth;
+        const bool areIndependent = removed.empty() || (areAtDepth(removed, baseKeys, depth) && areAtDepth(inserted, changedKeys, depth));
+        const bool isOneEdit = removed.size() == 1 && inserted.size() == 1 &&
+                               baseKeys.subjects[place.base.from] == changedKeys.subjects[(place.*changed).from];
+        if (place.byMine == place.byTheirs || !areIndependent || isOneEdit) {
+            divided.push_back(place);
+            continue;
+        }
 
-            (divided.back().*inserted).to = line;
-            (divided.emplace_back(place).*inserted).from = line;
+        MergePlace part = place;
+        (part.*changed).to = (part.*changed).from;
+        for (const MergePlace::Lines& setting : removed) {
+            const std::size_t from = (place.*kept).from + setting.from - place.base.from;
+            part.base = setting;
+            part.*kept = {from, from + setting.to - setting.from};
+            divided.push_back(part);
+        }
+
+        part.base = {place.base.to, place.base.to};
+        part.*kept = {(place.*kept).to, (place.*kept).to};
+        for (const MergePlace::Lines& setting : inserted) {
+            part.*changed = setting;
+            divided.push_back(part);
         }
     }
     return divided;
@@ -177,14 +223,15 @@ LineMerge::LineMerge(std::string_view base, std::string_view mine, std::string_v
         if (!text.empty()) pieces_.push_back({false, {}, std::move(text), {}, Side::Mine});
     };
     // Lines are compared with their blocks, so that an edit cannot move to an equal line of another block.
-    const PerVersion<MergeKeys> keys =
-        mergeKeysOf({baseLines, mineLines, theirLines}, syntax::syntaxOf(base, {}));
+    const PerVersion<Lines> lines{baseLines, mineLines, theirLines};
+    const syntax::Syntax syntax = syntax::syntaxOf(base, {});
+    const PerVersion<MergeKeys> keys = mergeKeysOf(lines, syntax);
     const auto& [baseKeys, myKeys, theirKeys] = keys;
-    std::vector<MergePlace> places = withSingleInsertions(
+    std::vector<MergePlace> places = withSingleChanges(
         placesThatDiffer(changesByKey({baseLines, mineLines}, {baseKeys.keys, myKeys.keys}),
                          changesByKey({baseLines, theirLines}, {baseKeys.keys, theirKeys.keys})),
-        keys);
-    places = withSingleSettings(places, keys, {baseLines, mineLines, theirLines});
+        keys, lines, syntax);
+    places = withSingleSettings(places, keys, lines);
     const std::vector<std::size_t> groups = groupsOfPlaces(places, keys);
 
     std::vector<MergePiece> changed;

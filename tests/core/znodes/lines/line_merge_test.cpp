@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include <array>
+#include <numeric>
 #include <random>
 
 namespace zk::lines {
@@ -85,6 +86,39 @@ TEST(LineMerge, ChangesToTheValuesOfAdjacentSettingsConflictOnlyOnTheSameLine) {
         EXPECT_EQ(merge.text(), expected);
         EXPECT_EQ(merge.conflicts(), conflicts);
     }
+}
+
+TEST(LineMerge, KeepsEachUneditedLineOnceIfTheOtherSideReorders) {
+    for (const unsigned seed : test::SeedRange(300, 0)) {
+        std::mt19937 random(seed);
+        const std::array<std::array<std::string, 4>, 3> formats{
+            {{"", "w", ",x\n", ""}, {"", "key", "=x\n", ""}, {"<a>\n", "  <f name=\"n", "\" v=\"x\"/>\n", "</a>\n"}}};
+        const auto& format = formats[seed % formats.size()];
+        const auto textOf = [&](const std::vector<std::string>& lines) {
+            return std::accumulate(lines.begin(), lines.end(), format[0]) + format[3];
+        };
+
+        std::vector<std::string> base;
+        for (int line = 0; line < 60; ++line)
+            base.push_back(format[1] + std::to_string(line) + format[2]);
+        std::vector<std::string> mine = base, theirs = base;
+        const std::size_t edited = random() % base.size();
+        mine[edited].insert(mine[edited].rfind('x'), "mine");
+        for (auto swaps = 1 + random() % 60; swaps > 0; --swaps) {
+            const std::size_t first = random() % theirs.size();
+            std::swap(theirs[first], theirs[random() % theirs.size()]);
+        }
+
+        const std::string merged = LineMerge(textOf(base), textOf(mine), textOf(theirs)).text();
+        const std::vector<std::string_view> lines = linesOf(merged);
+        for (const std::string& line : mine)
+            ASSERT_EQ(std::ranges::count(lines, line), 1) << "seed " << seed << ": " << line << merged;
+    }
+}
+
+TEST(LineMerge, KeepsALineThatWasAddedNextToAMovedOne) {
+    const LineMerge merge("a,1\nb,2\nc,3\nd,4\ne,5\n", "a,1\nb,2,mine\nc,3\nd,4\ne,5\n", "a,1\nc,3\nd,4\ne,5\nb,2\nnew,6\n");
+    EXPECT_EQ(merge.text(), "a,1\nb,2,mine\nc,3\nd,4\ne,5\nnew,6\n");
 }
 
 TEST(LineMerge, TakesWhatOnlyOneSideChanged) {
