@@ -165,23 +165,38 @@ Objection objectionToUnrelatedFolder(const std::string& folder, const formats::F
 Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source,
                                const std::string& folder) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
+    const ExportRecord known = task.command.has(kOverwriteNewerOption)
+                                   ? ExportRecord()
+                                   : recordOfLastExport(task.environment, folder, source);
+
     bool differs = false;
-    const auto mayReplace = [&](const std::string&, const std::string&) {
+    std::vector<std::string> edited;
+    const auto mayDiscard = [&](const std::string& file, const std::string& znode) {
+        if (!isEditedFile(known, file, znode)) return true;
+        edited.push_back(file);
+        return false;
+    };
+    const auto mayReplace = [&](const std::string& file, const std::string& znode) {
+        if (!mayDiscard(file, znode)) return false;
         differs = true;
         return replaces;
     };
+
     formats::FolderOptions options{dryRun, mayReplace, task.stopped};
-    if (task.command.has("delete")) options.mayDelete = allowEveryFile;
+    if (task.command.has("delete")) options.mayDelete = mayDiscard;
     const auto report = formats::writeFolder(folder, source, options);
     if (!report) return report.error();
     const Sentence warning = dryRun ? Sentence() : rememberExport(task.environment, folder, source, *report);
 
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
     Verdict verdict;
-    if (!report->omissions.empty()) verdict.setFound(Sentence::data("incomplete"));
+    if (!report->omissions.empty() || !edited.empty()) verdict.setFound(Sentence::data("incomplete"));
 
     Outcome outcome = omissionsOutcome(source, verdict);
     if (differs && !replaces) outcome.err += "To replace the files that differ, use -f.\n";
+    for (const std::string& file : edited)
+        outcome.err += "Kept " + file + ", because it has been edited since the last export.\n";
+    if (!edited.empty()) outcome.err += "Import the edits, or discard them with -f --overwrite-newer.\n";
     outcome.err += folderWarnings(task, *report);
     if (warning) outcome.err += warning.english() + "\n";
 

@@ -129,11 +129,12 @@ constexpr Spec kSpecs[] = {
      "the total, -h prints KiB and MiB, -S sorts by size.",
      "d=int s h S", 0, 1, true},
     {Verb::Export, "export",
-     "[-f] [-n] [-format text|json|folder] [--delete [--yes]] [--no-counters] [--values-only] path [file]",
+     "[-f] [-n] [-format text|json|folder] [--delete [--yes]] [--overwrite-newer] [--no-counters] [--values-only] path [file]",
      "Write a subtree to a file or folder, or print it. It is not an atomic snapshot, ephemeral znodes are skipped, and the ACLs in a folder have no password digests. -f replaces existing files, -n (or --dry-run) writes "
      "nothing, -format overrides the format that the file name implies, --values-only exports no ACLs. "
-     "--no-counters exports no sequence counters. --delete deletes a folder's files that have no znode, and needs --yes if that is all of them.",
-     "f n format=text delete yes no-counters values-only", 1, 2, true},
+     "--no-counters exports no sequence counters. --delete deletes a folder's files that have no znode, and needs --yes if that is all of them. "
+     "--overwrite-newer also replaces or deletes the files that have been edited since the last export.",
+     "f n format=text delete yes overwrite-newer no-counters values-only", 1, 2, true},
     {Verb::Find, "find",
      "[path] [-name glob] [-iname glob] [-regex re] [-value text] [-grep re] [-i] [-ephemeral] [-owner "
      "session] [-size n] [-children n] [-mindepth n] [-maxdepth n] [-ls]",

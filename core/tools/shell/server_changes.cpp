@@ -1,6 +1,7 @@
 #include "shell/server_changes.h"
 
 #include "base/path.h"
+#include "base/text_file.h"
 #include "plan/executor.h"
 #include "tree/path.h"
 
@@ -31,16 +32,33 @@ Sentence saveExportRecord(const Environment& environment, const ExportRecord& kn
 
 } // namespace
 
-Sentence rememberExport(const Environment& environment, const std::string& folder,
-                        const subtrees::SubtreeContents& source, const formats::FolderReport& report) {
+ExportRecord recordOfLastExport(const Environment& environment, const std::string& folder,
+                                const subtrees::SubtreeContents& source) {
     if (environment.folderRecords.empty()) return {};
 
     const acts::Image& root = source.znodes.front();
     const auto link = exportLinkOf({root.stat.czxid, root.stat.ctime}, root.path, resolvedFolder(folder));
-    const auto before = formats::FolderStore(environment.folderRecords).load(link);
-    return saveExportRecord(
-        environment,
-        {link, formats::recordAfterDownload(before ? *before : formats::FolderRecord(), source, report)});
+    auto record = formats::FolderStore(environment.folderRecords).load(link);
+    return {link, record ? std::move(*record) : formats::FolderRecord()};
+}
+
+bool isEditedFile(const ExportRecord& known, const std::string& file, const std::string& znode) {
+    const auto agreed = known.record.find(znode);
+    if (agreed == known.record.end() || file.ends_with('/') ||
+        formats::isFolderList(tree::nameOf('/' + file)))
+        return false;
+
+    const auto bytes = readBytes(known.link.folder + '/' + file, formats::kValueFileLimit);
+    return !bytes || formats::valueHashOf(znode, *bytes) != agreed->second.hash;
+}
+
+Sentence rememberExport(const Environment& environment, const std::string& folder,
+                        const subtrees::SubtreeContents& source, const formats::FolderReport& report) {
+    if (environment.folderRecords.empty()) return {};
+
+    const ExportRecord before = recordOfLastExport(environment, folder, source);
+    return saveExportRecord(environment,
+                            {before.link, formats::recordAfterDownload(before.record, source, report)});
 }
 
 Result<ExportRecord> findExportRecord(const Environment& environment, const std::string& folder,

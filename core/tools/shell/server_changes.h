@@ -1,6 +1,6 @@
-// Keeps the import of a folder from destroying what has changed on the server since that folder was exported.
-// A terminal stores its records (formats/folder_records.h) in Environment::folderRecords, and the console has
-// its own. The functions may be called on any thread. Those that take an Environment block.
+// Keeps the import and the export of a folder from destroying what has changed since that folder was
+// exported. A terminal stores its records (formats/folder_records.h) in Environment::folderRecords, and the
+// console has its own. The functions may be called on any thread. Those that take an Environment block.
 #pragma once
 
 #include "formats/folder_records.h"
@@ -9,7 +9,7 @@
 
 namespace zk::shell {
 
-// The option with which an import ignores the record.
+// The option with which a command ignores the record.
 inline constexpr const char* kOverwriteNewerOption = "overwrite-newer";
 
 // The state in which a folder and a subtree last agreed.
@@ -18,6 +18,11 @@ struct ExportRecord {
     formats::FolderRecord record = {}; // It is empty if the folder was not exported from the subtree.
 };
 
+// Returns the record of the previous export of `source` to this folder. It is empty if it is damaged.
+ExportRecord recordOfLastExport(const Environment& environment, const std::string& folder,
+                                const subtrees::SubtreeContents& source);
+// Returns true if a file of the folder has changed since it last agreed with its znode. It blocks.
+bool isEditedFile(const ExportRecord& known, const std::string& file, const std::string& znode);
 // Records that writeFolder() has written `source` with this report. Returns a warning if that fails.
 Sentence rememberExport(const Environment& environment, const std::string& folder,
                         const subtrees::SubtreeContents& source, const formats::FolderReport& report);

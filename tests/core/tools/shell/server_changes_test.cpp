@@ -60,6 +60,25 @@ TEST(ServerChanges, AreReportedWithTheOptionThatDiscardsThem) {
     shell.run("import -f @/conf /app");
 }
 
+TEST(EditedFiles, SurviveAnExportThatRefreshesTheOthers) {
+    ShellWithExport shell;
+    shell.writeFile("conf/dir/0", "edited");
+    shell.writeFile("conf/dir/1", "edited");
+    shell.asOther("delete /app/dir/1");
+    shell.asOther("set /app/dir/2 hotfix");
+
+    const std::string output = shell.run("export -f --delete -format folder /app @/conf", kStatusFailed);
+    EXPECT_TRUE(mentions(output, "Replaced dir/2") && mentions(output, "Kept dir/0") &&
+                mentions(output, "Kept dir/1"))
+        << output;
+    shell.run("import -f @/conf /app");
+    EXPECT_EQ(shell.values("/app/dir").at("/0"), "edited");
+
+    shell.writeFile("conf/dir/3", "edited");
+    shell.run("export -f --overwrite-newer -format folder /app @/conf");
+    shell.run("diff /app file:@/conf");
+}
+
 TEST(ServerChanges, PreventNeitherARestoreNorAnImportElsewhere) {
     ShellWithExport shell;
     shell.run("deleteall /app/dir");
