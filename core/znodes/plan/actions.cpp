@@ -102,10 +102,11 @@ class ActionRules {
         const bool aclDiffers = row.sourceAcl != nullptr && compare(row.sourceAcl, row.seen.acl).differs;
         const bool aclIsHidden =
             row.sourceAcl != nullptr && row.acl != nullptr && acts::hidesDigests(*row.acl);
-        if (aclDiffers && reproduces() && lacksDigests(row)) {
-            row.skip = Skip::HiddenAcl;
-        } else if (aclDiffers && reproduces() && !keepsLaterAcl(row)) {
-            replaceAcl(row);
+        if (aclDiffers && reproduces() && (lacksDigests(row) || !keepsLaterAcl(row))) {
+            if (lacksDigests(row))
+                row.skip = Skip::HiddenAcl;
+            else
+                replaceAcl(row);
         } else if (row.seen.valueDiffers) {
             row.action = Action::Change;
             row.widening = exposureOfValue(row);

@@ -29,7 +29,8 @@ public final class Starts {
         });
         connected.await();
         // The property names a znode that the lab's seed must have created.
-        client.create(System.getProperty("parent", "") + "/test", null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        client.create(System.getProperty("parent", "") + "/test", null, OPEN_ACL_UNSAFE,
+                      CreateMode.PERSISTENT);
         client.close();
     }
 
