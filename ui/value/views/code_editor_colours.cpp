@@ -155,7 +155,8 @@ void CodeEditor::changeEvent(QEvent* event) {
 // Scintilla measures a whole line again after each edit, which takes a second for a megabyte. It caches the
 // widths of short runs of one style, so alternating two equal styles makes that over ten times as fast.
 void CodeEditor::styleLongLines(int end) {
-    constexpr std::size_t kLongLine = 16 * 1024, kBytesPerOtherByte = 100;
+    constexpr std::size_t kLongLine = 16 * 1024, kBytesPerOtherCharacter = 100;
+    constexpr unsigned char kFirstLeadByte = 0xC0, kFirstLeadByteOfChips = 0xF3;
     if (lexer_) return;
 
     const long styled = sci_->SendScintilla(QsciScintilla::SCI_GETENDSTYLED);
@@ -169,14 +170,13 @@ void CodeEditor::styleLongLines(int end) {
 
         // Other scripts have too many characters for the cache, and may need their neighbours to be shaped.
         std::string styles(line.size(), 0);
-        std::size_t otherBytes = 0;
+        std::size_t otherCharacters = 0;
         for (std::size_t at = 0; at < line.size(); ++at) {
-            if (static_cast<unsigned char>(line[at]) < 0x80)
-                styles[at] = char(at % 2);
-            else
-                ++otherBytes;
+            const auto byte = static_cast<unsigned char>(line[at]);
+            if (byte < 0x80) styles[at] = char(at % 2);
+            if (byte >= kFirstLeadByte && byte < kFirstLeadByteOfChips) ++otherCharacters;
         }
-        if (otherBytes * kBytesPerOtherByte > line.size()) continue;
+        if (otherCharacters * kBytesPerOtherCharacter > line.size()) continue;
 
         sci_->SendScintilla(QsciScintilla::SCI_STARTSTYLING, ulong(line.data() - text.data()));
         sci_->SendScintilla(QsciScintilla::SCI_SETSTYLINGEX, styles.size(), styles.data());
