@@ -379,7 +379,7 @@ void ChildrenModel::continueSort() {
             withoutStat.push_back(child);
         } else if (lacksValue && batchBytes < kKeptBytes) {
             batch.push_back(child);
-            batchBytes += std::size_t(child->stat->dataLength);
+            batchBytes += std::size_t(child->stat.value().dataLength);
         }
     }
 

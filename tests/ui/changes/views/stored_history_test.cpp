@@ -512,6 +512,10 @@ TEST_F(StoredHistory, ColumnsFitTheirText) {
     connectTo(shop);
     save("new");
     auto* panel = console->window().findChild<ChangesPanel*>();
+    console->window().resize(1280, 720);
+    console->window().showPanel(panel);
+    QCoreApplication::processEvents();
+
     const QAbstractItemView& table = panel->journal();
     for (int column = 0; column < Journal::State; ++column)
         EXPECT_GT(panel->journal().columnWidth(column),

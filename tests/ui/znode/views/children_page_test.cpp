@@ -64,7 +64,7 @@ TEST_F(ChildrenTab, ShowsDecodedValuesSortsThemAndFollowsChanges) {
     table().sortByColumn(ChildrenModel::Value, Qt::DescendingOrder);
     setByOther("/c/a", "1000");
     make("/c/f", "new");
-    EXPECT_TRUE(shows("new|gzip · x=1 ↵ y=2↵|1000|256|"));
+    EXPECT_TRUE(shows("(too large to preview)|new|gzip · x=1 ↵ y=2↵|1000|256|"));
     QTest::keyClick(&table(), Qt::Key_Return);
     EXPECT_TRUE(wait([this] { return page().shownPath() == "/c/c" && editor().isVisible(); }));
 }
