@@ -129,7 +129,7 @@ std::vector<Figure> measureStart() {
     return {{"first frame of the console", medianOf(console.whole), 300, "ms"},
             {"processor time until then", medianOf(console.processor), 300, "ms"},
             {"first frame of an empty window", medianOf(empty.whole), 0, "ms"},
-            {"ratio of the two", medianOf(console.whole) / medianOf(empty.whole), 3, ""}};
+            {"ratio of the two", medianOf(console.whole) / medianOf(empty.whole), 2, ""}};
 }
 
 double idlePercent(int seconds) {
