@@ -151,11 +151,11 @@ class OnApache(unittest.TestCase):
             self.ensemble.start()
             for number in signal.SIGTERM, signal.SIGHUP:
                 file = self.ensemble.folder / "queue.txt"
-                file.write_text(f"vivarium-branch 3\n/queue{number}\n  counter 9000000\n")
+                file.write_text(f"vivarium-branch 3\n/{number.name}\n  counter 9000000\n")
                 with subprocess.Popen([peers.VIV, "shell", "-server", self.ensemble.connect_string(), "import", file], text=True,
                                       stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                       preexec_fn=lambda: signal.signal(number, signal.SIG_DFL)) as running:
-                    peers.wait_for("the import to begin", lambda: f"queue{number}" in self.shell("ls", "/"))
+                    peers.wait_for("the import to begin", lambda: number.name in self.shell("ls", "/"))
                     running.send_signal(number)
                     printed = running.communicate(timeout=60)[0]
                 self.assertEqual((running.returncode, "Created: " in printed), (130, True), printed)
