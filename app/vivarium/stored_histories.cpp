@@ -1,11 +1,13 @@
 #include "vivarium/stored_histories.h"
 
 #include "client/target.h"
+#include "lab/user_folder.h"
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/known_folders.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/tracking/models/tracking.h"
 #include "undo/history_copy.h"
@@ -68,7 +70,8 @@ static void reportHistoryLeftBehind(Console& console, const Connection& former) 
 StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
                                  zk::health::MonitorService* monitors, Keychain* keychain)
     : console_(console), dialer_(dialer), saved_(console.saved()),
-      history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history"), keychain),
+      history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history"), keychain,
+               zk::lab::exportRecordsFolder()),
       earlier_(console, *this) {
     if (monitors != nullptr)
         monitored_ = std::make_unique<MonitoredEnsembles>(
@@ -102,6 +105,7 @@ bool StoredHistories::has(const std::string& key) const {
 
 void StoredHistories::erase(const std::string& key) {
     if (monitored_) monitored_->moveHistory(key, {});
+    KnownFolders::eraseCopies(history_, key);
     history_.post([history = zk::undo::ChangeHistory(history_.path(), key)] { history.erase(); });
 }
 

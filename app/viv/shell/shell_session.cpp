@@ -196,8 +196,7 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
         if (const auto shown = progress.lock()) shown->show(line);
     };
     environment.isZkCli = std::getenv("VIV_AS_ZKCLI") != nullptr;
-    if (const std::string data = lab::userFolder(); !data.empty())
-        environment.folderRecords = data + "/folders";
+    environment.folderRecords = lab::exportRecordsFolder();
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
     };

@@ -15,4 +15,9 @@ std::string userFolder() {
     return home.empty() ? home : home + "/.local/share/vivarium";
 }
 
+std::string exportRecordsFolder() {
+    const std::string data = userFolder();
+    return data.empty() ? data : data + "/folders";
+}
+
 } // namespace zk::lab

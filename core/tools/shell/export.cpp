@@ -1,7 +1,7 @@
 // export: writes a subtree to a file, a folder or standard output.
 #include "base/exit_status.h"
 #include "base/path.h"
-#include "formats/folder.h"
+#include "formats/download.h"
 #include "shell/consent.h"
 #include "shell/server_changes.h"
 #include "shell/subtrees.h"
@@ -165,14 +165,13 @@ Objection objectionToUnrelatedFolder(const std::string& folder, const formats::F
 Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source,
                                const std::string& folder) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
-    const ExportRecord known = task.command.has(kOverwriteNewerOption)
-                                   ? ExportRecord()
-                                   : recordOfLastExport(task.environment, folder, source);
+    const bool keepsEdits = !task.command.has(kOverwriteNewerOption);
+    const formats::FolderRecord before = recordOfLastExport(task.environment, folder, source);
 
     bool differs = false;
     std::vector<std::string> edited;
     const auto mayDiscard = [&](const std::string& file, const std::string& znode) {
-        if (!isEditedFile(known, file, znode)) return true;
+        if (!keepsEdits || !formats::isEditedFile(folder, before, file, znode)) return true;
         edited.push_back(file);
         return false;
     };
@@ -186,7 +185,9 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
     if (task.command.has("delete")) options.mayDelete = mayDiscard;
     const auto report = formats::writeFolder(folder, source, options);
     if (!report) return report.error();
-    const Sentence warning = dryRun ? Sentence() : rememberExport(task.environment, folder, source, *report);
+    const Sentence warning = dryRun ? Sentence()
+                                    : rememberExport(task.environment, folder, source,
+                                                     formats::recordAfterDownload(before, source, *report));
 
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
     Verdict verdict;

@@ -1,25 +1,13 @@
 #include "shell/server_changes.h"
 
-#include "base/path.h"
-#include "base/text_file.h"
 #include "plan/executor.h"
-#include "tree/path.h"
-
-#include <fmt/format.h>
 
 namespace zk::shell {
 namespace {
 
-std::filesystem::path resolvedFolder(const std::string& folder) {
-    std::error_code error;
-    const std::filesystem::path resolved = std::filesystem::canonical(pathOf(folder), error);
-    return error ? pathOf(folder) : resolved;
-}
-
-// The creation of the root identifies a subtree through any of its ensemble's addresses.
-formats::FolderLink exportLinkOf(const plan::Identity& root, const std::string& path,
-                                 const std::filesystem::path& folder) {
-    return {fmt::format("{} {}", root.czxid.value, root.ctime), path, pathText(folder)};
+formats::FolderLink linkOfExport(const std::string& folder, const subtrees::SubtreeContents& source) {
+    const acts::Image& root = source.znodes.front();
+    return formats::exportLinkOf({root.stat.czxid, root.stat.ctime}, root.path, folder);
 }
 
 Sentence saveExportRecord(const Environment& environment, const ExportRecord& known) {
@@ -32,51 +20,26 @@ Sentence saveExportRecord(const Environment& environment, const ExportRecord& kn
 
 } // namespace
 
-ExportRecord recordOfLastExport(const Environment& environment, const std::string& folder,
-                                const subtrees::SubtreeContents& source) {
+formats::FolderRecord recordOfLastExport(const Environment& environment, const std::string& folder,
+                                         const subtrees::SubtreeContents& source) {
     if (environment.folderRecords.empty()) return {};
 
-    const acts::Image& root = source.znodes.front();
-    const auto link = exportLinkOf({root.stat.czxid, root.stat.ctime}, root.path, resolvedFolder(folder));
-    auto record = formats::FolderStore(environment.folderRecords).load(link);
-    return {link, record ? std::move(*record) : formats::FolderRecord()};
-}
-
-bool isEditedFile(const ExportRecord& known, const std::string& file, const std::string& znode) {
-    const auto agreed = known.record.find(znode);
-    if (agreed == known.record.end() || file.ends_with('/') ||
-        formats::isFolderList(tree::nameOf('/' + file)))
-        return false;
-
-    const auto bytes = readBytes(known.link.folder + '/' + file, formats::kValueFileLimit);
-    return !bytes || formats::valueHashOf(znode, *bytes) != agreed->second.hash;
+    auto known =
+        findExportRecord(formats::FolderStore(environment.folderRecords), {linkOfExport(folder, source)});
+    return known ? std::move(known->record) : formats::FolderRecord();
 }
 
 Sentence rememberExport(const Environment& environment, const std::string& folder,
-                        const subtrees::SubtreeContents& source, const formats::FolderReport& report) {
+                        const subtrees::SubtreeContents& source, formats::FolderRecord record) {
     if (environment.folderRecords.empty()) return {};
-
-    const ExportRecord before = recordOfLastExport(environment, folder, source);
-    return saveExportRecord(environment,
-                            {before.link, formats::recordAfterDownload(before.record, source, report)});
+    return saveExportRecord(environment, {linkOfExport(folder, source), std::move(record)});
 }
 
-Result<ExportRecord> findExportRecord(const Environment& environment, const std::string& folder,
-                                      const std::string& target, const plan::Plan& plan) {
+Result<ExportRecord> recordForImport(const Environment& environment, const std::string& folder,
+                                     const std::string& target, const plan::Plan& plan) {
     if (environment.folderRecords.empty()) return ExportRecord();
-
-    std::filesystem::path exported = resolvedFolder(folder);
-    for (const plan::Row* row = findRow(plan, target); row != nullptr; exported = exported.parent_path()) {
-        const auto link = exportLinkOf(row->seen.identity(), row->path, exported);
-        auto record = formats::FolderStore(environment.folderRecords).load(link);
-        if (!record) return record.error();
-        if (!record->empty()) return ExportRecord{link, std::move(*record)};
-
-        const bool mayBePart =
-            row->parent != plan::Row::kNoParent && pathText(exported.filename()) == tree::nameOf(row->path);
-        row = mayBePart ? &plan.rows[row->parent] : nullptr;
-    }
-    return ExportRecord();
+    return findExportRecord(formats::FolderStore(environment.folderRecords),
+                            formats::importLinksOf(plan, target, folder));
 }
 
 Sentence rememberImport(const Environment& environment, const ExportRecord& known,

@@ -1,9 +1,9 @@
 // Keeps the import and the export of a folder from destroying what has changed since that folder was
-// exported. A terminal stores its records (formats/folder_records.h) in Environment::folderRecords, and the
-// console has its own. The functions may be called on any thread. Those that take an Environment block.
+// exported. A terminal stores its records (formats/export_records.h) in Environment::folderRecords.
+// The functions may be called on any thread. Those that take an Environment block.
 #pragma once
 
-#include "formats/folder_records.h"
+#include "formats/export_records.h"
 #include "plan/row.h"
 #include "shell/run.h"
 
@@ -12,24 +12,18 @@ namespace zk::shell {
 // The option with which a command ignores the record.
 inline constexpr const char* kOverwriteNewerOption = "overwrite-newer";
 
-// The state in which a folder and a subtree last agreed.
-struct ExportRecord {
-    formats::FolderLink link = {};
-    formats::FolderRecord record = {}; // It is empty if the folder was not exported from the subtree.
-};
+using formats::ExportRecord;
 
 // Returns the record of the previous export of `source` to this folder. It is empty if it is damaged.
-ExportRecord recordOfLastExport(const Environment& environment, const std::string& folder,
-                                const subtrees::SubtreeContents& source);
-// Returns true if a file of the folder has changed since it last agreed with its znode. It blocks.
-bool isEditedFile(const ExportRecord& known, const std::string& file, const std::string& znode);
-// Records that writeFolder() has written `source` with this report. Returns a warning if that fails.
+formats::FolderRecord recordOfLastExport(const Environment& environment, const std::string& folder,
+                                         const subtrees::SubtreeContents& source);
+// Stores the record after `source` has been exported to this folder. Returns a warning if that fails.
 Sentence rememberExport(const Environment& environment, const std::string& folder,
-                        const subtrees::SubtreeContents& source, const formats::FolderReport& report);
+                        const subtrees::SubtreeContents& source, formats::FolderRecord record);
 // Returns the record for the import of a folder at `target`, which may be part of a larger export. Fails if
 // the record is damaged.
-Result<ExportRecord> findExportRecord(const Environment& environment, const std::string& folder,
-                                      const std::string& target, const plan::Plan& plan);
+Result<ExportRecord> recordForImport(const Environment& environment, const std::string& folder,
+                                     const std::string& target, const plan::Plan& plan);
 // Updates the record after the import has ended. Returns a warning if that fails.
 Sentence rememberImport(const Environment& environment, const ExportRecord& known,
                         const plan::Executor& executor);

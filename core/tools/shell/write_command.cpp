@@ -91,7 +91,7 @@ void importFolder(const Task& task, const std::shared_ptr<const WriteCommand>& w
     offload(
         task,
         [=] {
-            auto known = findExportRecord(task.environment, write->folder, write->targets.front(), *plan);
+            auto known = recordForImport(task.environment, write->folder, write->targets.front(), *plan);
             if (known) keepServerChanges(task.command, *plan, known->record);
             return known;
         },

@@ -20,8 +20,8 @@ bool holdsValue(const std::string& file) {
 }
 
 // Returns an empty string if the file cannot be read.
-std::string hashOfFile(const Download& download, const std::string& file, const std::string& znode) {
-    const auto bytes = readBytes(download.folder + '/' + file, kValueFileLimit);
+std::string hashOfFile(const std::string& folder, const std::string& file, const std::string& znode) {
+    const auto bytes = readBytes(folder + '/' + file, kValueFileLimit);
     return bytes ? valueHashOf(znode, *bytes) : std::string();
 }
 
@@ -65,7 +65,7 @@ class DownloadPlanner {
         if (agreed == nullptr || !holdsValue(file)) return agreed != nullptr;
         if (!agreed->isDownloaded) return false;
 
-        download_.hashes[file] = hashOfFile(download_, file, znode);
+        download_.hashes[file] = hashOfFile(download_.folder, file, znode);
         return download_.hashes[file] == agreed->hash;
     }
 
@@ -92,7 +92,7 @@ class DownloadPlanner {
         row.action = plan::Action::Change;
         row.seen.valueDiffers = true;
 
-        const std::string& hash = download_.hashes[file] = hashOfFile(download_, file, row.path);
+        const std::string& hash = download_.hashes[file] = hashOfFile(download_.folder, file, row.path);
         const AgreedState* const agreed = agreedStateOf(row.path);
         row.selected = agreed != nullptr && agreed->isDownloaded && agreed->hash == hash;
         if (!row.selected) row.caution = plan::Caution::EditedFile;
@@ -174,7 +174,7 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
     const auto isSelectedAndUnchanged = [&](const std::string& file, const std::string& znode) {
         if (!isSelected(file, znode) || !holdsValue(file)) return isSelected(file, znode);
         const auto seen = download.hashes.find(file);
-        return seen != download.hashes.end() && seen->second == hashOfFile(download, file, znode);
+        return seen != download.hashes.end() && seen->second == hashOfFile(download.folder, file, znode);
     };
 
     Result<FolderReport> report = writeFolder(download.folder, *download.source,
@@ -205,10 +205,17 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
     return result;
 }
 
-Result<Buffer> readDownloadedValue(const Download& download, const std::string& path) {
+bool isEditedFile(const std::string& folder, const FolderRecord& record, const std::string& file,
+                  const std::string& znode) {
+    const auto agreed = record.find(znode);
+    return agreed != record.end() && holdsValue(file) &&
+           hashOfFile(folder, file, znode) != agreed->second.hash;
+}
+
+Result<Buffer> readFolderValue(const std::string& folder, const std::string& root, const std::string& path) {
     std::error_code ignored; // Reading the file reports the problem.
-    const std::string relative = subtrees::movedFrom(downloadedRoot(download), {path}, "/").front();
-    std::string file = download.folder;
+    const std::string relative = subtrees::movedFrom(root, {path}, "/").front();
+    std::string file = folder;
     for (std::string_view rest = std::string_view(relative).substr(1); !rest.empty();) {
         const std::string name(takeUntil(rest, '/')), substitute = file + '/' + substituteFileName(name);
         file = std::filesystem::exists(pathOf(substitute), ignored) ? substitute : file + '/' + name;

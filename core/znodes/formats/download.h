@@ -38,8 +38,12 @@ struct DownloadResult {
 Result<DownloadResult> applyDownload(const Download& download, const plan::Plan& plan,
                                      const scheduling::Stopped& stopped);
 
-// Returns the value that the folder has for a znode of the source's subtree. It is null for a subfolder
+// Returns true if a file, named as in a FolderReport, has changed since it last agreed with its znode.
+bool isEditedFile(const std::string& folder, const FolderRecord& record, const std::string& file,
+                  const std::string& znode);
+
+// Returns the value of the znode `path` in a folder that represents `root`. It is null for a subfolder
 // without a value.
-Result<Buffer> readDownloadedValue(const Download& download, const std::string& path);
+Result<Buffer> readFolderValue(const std::string& folder, const std::string& root, const std::string& path);
 
 } // namespace zk::formats

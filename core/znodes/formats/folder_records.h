@@ -67,6 +67,8 @@ class FolderStore {
     Result<FolderRecord> load(const FolderLink& link) const;
     // Creates or replaces the record atomically.
     Result<void> save(const FolderLink& link, const FolderRecord& record) const;
+    // Deletes the records that any connection has for the link's znode and folder. Errors are ignored.
+    void removeEverywhere(const FolderLink& link) const;
 
   private:
     std::string directoryOf(const std::string& connection) const;

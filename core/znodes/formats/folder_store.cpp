@@ -25,6 +25,10 @@ std::string hashedFileName(const std::string& key) {
     return toHex(messageDigest("SHA-256", key).substr(0, 16));
 }
 
+std::string recordFileName(const FolderLink& link) {
+    return hashedFileName(link.znode + '\n' + link.folder) + ".folder";
+}
+
 std::vector<std::string> recordsByAge(const std::string& directory) {
     std::multimap<std::filesystem::file_time_type, std::string, std::greater<>> sorted;
     std::error_code error, ignored;
@@ -75,7 +79,7 @@ std::string FolderStore::directoryOf(const std::string& connection) const {
 }
 
 std::string FolderStore::fileOf(const FolderLink& link) const {
-    return directoryOf(link.connection) + "/" + hashedFileName(link.znode + '\n' + link.folder) + ".folder";
+    return directoryOf(link.connection) + "/" + recordFileName(link);
 }
 
 std::vector<FolderLink> FolderStore::links(const std::string& connection) const {
@@ -123,6 +127,13 @@ Result<void> FolderStore::save(const FolderLink& link, const FolderRecord& recor
     for (std::size_t index = kMaxRecords; index < files.size(); ++index)
         (void)disk->remove(files[index]); // The next call tries again.
     return {};
+}
+
+void FolderStore::removeEverywhere(const FolderLink& link) const {
+    std::error_code error, ignored;
+    for (std::filesystem::directory_iterator entry(pathOf(directory_), error), end; !error && entry != end;
+         entry.increment(error))
+        std::filesystem::remove(entry->path() / recordFileName(link), ignored);
 }
 
 } // namespace zk::formats

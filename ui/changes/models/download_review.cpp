@@ -11,13 +11,14 @@
 
 namespace viv {
 
-DownloadReview::DownloadReview(Session& session, const std::string& root, const QString& folder)
+DownloadReview::DownloadReview(Session& session, const std::string& root, const QString& folder,
+                               bool valuesOnly)
     : Review(session, {.kind = Kind::Download,
                        .title = Review::tr("Download %1"),
                        .roots = {root},
                        .source = QDir::toNativeSeparators(folder),
                        .completionLabel = Review::tr("Finish")}),
-      folder_(folder) {}
+      folder_(folder), omitsAcls_(valuesOnly) {}
 
 QStringList DownloadReview::notes() const {
     QStringList lines;
@@ -29,7 +30,9 @@ QStringList DownloadReview::notes() const {
 }
 
 Review::ValueReader DownloadReview::valueReader() const {
-    return [download = download_](const std::string& path) { return readDownloadedValue(*download, path); };
+    return [folder = folder_.toStdString(), root = request().roots.front()](const std::string& path) {
+        return zk::formats::readFolderValue(folder, root, path);
+    };
 }
 
 void DownloadReview::produce() {
@@ -38,8 +41,8 @@ void DownloadReview::produce() {
         compareWithFolder(std::make_shared<zk::formats::Download>(zk::formats::Download{
             folder_.toStdString(), std::make_shared<const SubtreeContents>(std::move(contents))}));
     };
-    readSubtreesOf(session(), request().roots, {.keepsHiddenAcls = true}, attempt(), finished,
-                   [this](const QString& text) { setStage(Stage::Reading, text); });
+    readSubtreesOf(session(), request().roots, {.valuesOnly = omitsAcls_, .keepsHiddenAcls = true}, attempt(),
+                   finished, [this](const QString& text) { setStage(Stage::Reading, text); });
 }
 
 void DownloadReview::compareWithFolder(const SharedDownload& download) {
@@ -83,8 +86,9 @@ void DownloadReview::finish(const zk::Result<zk::formats::DownloadResult>& resul
         return report(
             fromCore(zk::Core::tr("The export to %1 failed: %2", folder_.toStdString(), result.error())), {});
 
+    const zk::jute::Stat& root = download_->source->znodes.front().stat;
     KnownFolders::of(*session())
-        .update(folder_, request().roots.front(),
+        .update(folder_, request().roots.front(), plan::Identity{root.czxid, root.ctime},
                 [source = download_->source, written = result->report](const KnownFolders::Record& before) {
                     return recordAfterDownload(before, *source, written);
                 });

@@ -9,7 +9,8 @@ namespace viv {
 
 class DownloadReview : public Review {
   public:
-    DownloadReview(Session& session, const std::string& root, const QString& folder);
+    // If `valuesOnly` is true, no ACL is read or stored.
+    DownloadReview(Session& session, const std::string& root, const QString& folder, bool valuesOnly = false);
 
     QStringList notes() const override;
     ValueReader valueReader() const override;
@@ -35,6 +36,7 @@ class DownloadReview : public Review {
     void finish(const zk::Result<zk::formats::DownloadResult>& result);
 
     const QString folder_;
+    const bool omitsAcls_;
     std::shared_ptr<const zk::formats::Download> download_;
     QString resultText_;
 };

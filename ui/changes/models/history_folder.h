@@ -16,13 +16,15 @@ namespace viv {
 
 class HistoryFolder : public QObject {
   public:
-    // The folder is created when something is first written to it. `keychain` may be null.
-    HistoryFolder(const QString& path, Keychain* keychain)
-        : path_(path.toStdString()), keys_(*this, keychain) {
+    // The folder is created when something is first written to it. `keychain` may be null. The records of
+    // downloaded folders are also copied to `exportRecords` for `viv shell`, unless that is empty.
+    HistoryFolder(const QString& path, Keychain* keychain, std::string exportRecords = {})
+        : path_(path.toStdString()), exportRecords_(std::move(exportRecords)), keys_(*this, keychain) {
         thread_.setMaxThreadCount(1);
     }
 
     const std::string& path() const { return path_; }
+    const std::string& exportRecords() const { return exportRecords_; }
     // Returns the history with this key, for use in posted work.
     zk::undo::ChangeHistory history(const std::string& key) const { return {path_, key, keys_.ring()}; }
     EncryptionKeys& keys() { return keys_; }
@@ -37,7 +39,7 @@ class HistoryFolder : public QObject {
     void flush() { thread_.waitForDone(); }
 
   private:
-    const std::string path_;
+    const std::string path_, exportRecords_;
     EncryptionKeys keys_;
     QThreadPool thread_;
 };

@@ -10,8 +10,20 @@
 
 namespace viv {
 
+static zk::formats::FolderStore folderStoreOf(const HistoryFolder& home, const std::string& key) {
+    return zk::formats::FolderStore(zk::undo::ChangeHistory(home.path(), key).folder() + "/folders");
+}
+
 KnownFolders& KnownFolders::of(Session& session) {
     return SessionModels::of(session).knownFolders();
+}
+
+void KnownFolders::eraseCopies(HistoryFolder& home, const std::string& key) {
+    home.post(
+        [store = folderStoreOf(home, key), copies = zk::formats::FolderStore(home.exportRecords()), key] {
+            for (const Link& link : store.links(key))
+                copies.removeEverywhere(link);
+        });
 }
 
 // Returns false if the history is not on disk.
@@ -20,9 +32,7 @@ bool KnownFolders::post(std::function<void(const zk::formats::FolderStore&)> wor
     HistoryFolder* const home = journal.folder();
     if (home == nullptr) return false;
 
-    const zk::formats::FolderStore store(zk::undo::ChangeHistory(home->path(), journal.key()).folder() +
-                                         "/folders");
-    home->post(std::bind_front(std::move(work), store));
+    home->post(std::bind_front(std::move(work), folderStoreOf(*home, journal.key())));
     return true;
 }
 
@@ -79,6 +89,7 @@ void KnownFolders::load(const QString& folder, const std::string& znode, QObject
 }
 
 void KnownFolders::update(const QString& folder, const std::string& znode,
+                          std::optional<zk::plan::Identity> root,
                           std::function<Record(const Record&)> change) {
     const Link link = linkOf(folder, znode), recorded = recordedLink(link);
     std::erase(links_, link);
@@ -89,10 +100,17 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
                                 "recognise changes on the server. Cause: %2")
                                  .arg(folder, fromCore(error.sentence())));
     });
-    post([link, recorded, failed, next = std::move(change)](const auto& store) {
+    const HistoryFolder* const home = Journal::of(session_).folder();
+    const std::string copies = home == nullptr ? std::string() : home->exportRecords();
+    post([link, recorded, failed, root, copies, next = std::move(change)](const auto& store) {
         const auto before = store.load(recorded);
-        if (const auto saved = store.save(link, next(before ? *before : Record())); !saved)
-            failed(saved.error());
+        const Record record = next(before ? *before : Record());
+
+        zk::Result<void> saved = store.save(link, record);
+        if (saved && root && !copies.empty())
+            saved = zk::formats::FolderStore(copies).save(
+                zk::formats::exportLinkOf(*root, link.znode, link.folder), record);
+        if (!saved) failed(saved.error());
     });
 }
 
@@ -104,7 +122,10 @@ void KnownFolders::recordUploads(ReviewRequest& request, const QString& folder, 
         Revisions written;
         for (const plan::Step& step : steps)
             if (step.after) written[step.path] = *step.after;
+
+        const plan::Row* const root = findRow(result.executor->plan(), operation.roots.front());
         update(folder, operation.roots.front(),
+               root == nullptr ? std::nullopt : std::optional(root->seen.identity()),
                [next, upload = result.executor, written](const Record& record) {
                    return next(record, *upload, written);
                });
@@ -121,7 +142,7 @@ void KnownFolders::noteUndo(const zk::undo::Change& change, const zk::plan::Step
     PathSet undone;
     for (const zk::plan::Step& step : undo)
         undone.insert(step.path);
-    update(folder, root,
+    update(folder, root, std::nullopt,
            [undone](const Record& record) { return zk::formats::recordAfterUndo(record, undone); });
 }
 

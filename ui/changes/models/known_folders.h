@@ -1,14 +1,15 @@
 // KnownFolders remembers the folders that a connection has downloaded or uploaded (formats/folder_records.h).
 // The records are stored and erased with the undo history, so there are none if that is kept only in memory.
-// GUI thread only.
+// `viv shell` receives a copy of each (formats/export_records.h). GUI thread only.
 #pragma once
 
-#include "formats/folder_records.h"
+#include "formats/export_records.h"
 #include "ui/bridge/session.h"
 #include "undo/history.h"
 
 namespace viv {
 
+class HistoryFolder;
 struct ReviewRequest;
 
 class KnownFolders : public QObject {
@@ -22,6 +23,9 @@ class KnownFolders : public QObject {
     // Returns the session's instance, which is created on first use.
     static KnownFolders& of(Session& session);
 
+    // Deletes the copies of the records in the history `key`, in the background.
+    static void eraseCopies(HistoryFolder& home, const std::string& key);
+
     // Reads the list of folders in the background.
     void reload();
     // Returns the most recently used folder whose subtree contains the znode.
@@ -34,8 +38,10 @@ class KnownFolders : public QObject {
     // Reads a record. It is empty if it is missing or unreadable.
     void load(const QString& folder, const std::string& znode, QObject* receiver,
               std::function<void(Record)> done);
-    // Replaces a record with the result of `change`, which runs in the background.
-    void update(const QString& folder, const std::string& znode, std::function<Record(const Record&)> change);
+    // Replaces a record with the result of `change`, which runs in the background. If `root` has the identity
+    // of the znode, the record's copy is replaced too.
+    void update(const QString& folder, const std::string& znode, std::optional<zk::plan::Identity> root,
+                std::function<Record(const Record&)> change);
     using AfterUpload = std::function<Record(const Record& before, const zk::plan::Executor& upload,
                                              const zk::writes::Revisions& written)>;
     // Makes the review of an upload replace the folder's record with the result of `next` after each run.

@@ -229,7 +229,7 @@ void Shell::begin(const zk::shell::Command& command) {
     setBusy(true, WatchSession::isNeededFor(command) ? &WatchSession::of(*session_) : session_.data());
     if (const auto root = reviewedDownloadRoot(command)) {
         const std::string folder = zk::pathText(zk::shell::fileArgument(command.arguments[1]));
-        return Q_EMIT downloadRequested(*root, fromUtf8(folder));
+        return Q_EMIT downloadRequested(*root, fromUtf8(folder), command.has("values-only"));
     }
     if (zk::shell::isSubtreeCommand(verb)) return runOnSubtree(command);
     if (session_->readOnly() || !path) return run(command);

@@ -76,7 +76,7 @@ class Shell : public QObject {
     // The receiver reviews and runs a cp, import or replace.
     void writeRequested(const std::shared_ptr<zk::shell::WriteCommand>& write);
     // The receiver reviews and runs an export that can replace or delete the files of a folder.
-    void downloadRequested(const std::string& root, const QString& folder);
+    void downloadRequested(const std::string& root, const QString& folder, bool valuesOnly);
     void connectAsked(const QString& hosts); // empty: nothing was said of where to
     void closeAsked();
     void quitAsked();

@@ -356,9 +356,10 @@ void ShellPanel::previewWrite(const std::shared_ptr<zk::shell::WriteCommand>& wr
     });
 }
 
-void ShellPanel::previewDownload(const std::string& root, const QString& folder) {
-    offerReview([this, root, folder] {
-        return openReview(browser_->tree(), std::make_unique<DownloadReview>(*browser_->session(), root, folder));
+void ShellPanel::previewDownload(const std::string& root, const QString& folder, bool valuesOnly) {
+    offerReview([this, root, folder, valuesOnly] {
+        return openReview(browser_->tree(),
+                          std::make_unique<DownloadReview>(*browser_->session(), root, folder, valuesOnly));
     });
 }
 

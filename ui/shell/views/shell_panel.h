@@ -61,7 +61,7 @@ class ShellPanel : public QWidget {
     void askToDelete(const std::vector<std::string>& paths);
     void askToSetAcl(const std::string& path, const std::vector<zk::jute::Acl>& acl);
     void previewWrite(const std::shared_ptr<zk::shell::WriteCommand>& write);
-    void previewDownload(const std::string& root, const QString& folder);
+    void previewDownload(const std::string& root, const QString& folder, bool valuesOnly);
     void offerReview(const std::function<ReviewDialog*()>& open);
 
     Shell shell_;

@@ -46,6 +46,48 @@ TEST(ServerChanges, AnImportAppliesTheEditsAndKeepsTheServersChanges) {
     });
 }
 
+TEST(ServerChanges, AreKeptIfTheFolderIsMovedOrCopiedOrTheChrootDiffers) {
+    zk::test::forEachSeed([](std::uint64_t seed) {
+        ShellWithExport shell;
+        const auto inChroot = shell.connect("/app");
+        std::mt19937_64 random(seed);
+        std::set<std::string> changed;
+        std::string folder = "conf";
+
+        for (int round = 0; round < 4; ++round) {
+            const std::string value = "round" + std::to_string(round),
+                              name = "/" + std::to_string(random() % 4);
+            const std::string hotfixed = "/" + std::to_string(random() % 4);
+            shell.asOther("set /app/dir" + hotfixed + " hotfix");
+            changed.insert(hotfixed);
+
+            if (const auto way = random() % 3; way != 0) {
+                std::filesystem::copy(shell.directory / folder, shell.directory / value,
+                                      std::filesystem::copy_options::recursive);
+                if (way == 1) std::filesystem::remove_all(shell.directory / folder);
+                folder = value;
+            }
+            shell.writeFile(std::string(folder).append("/dir").append(name), value);
+
+            auto expected = shell.values("/app/dir");
+            if (!changed.contains(name)) expected[name] = value;
+            const bool usesChroot = random() % 2 == 0;
+            const Outcome outcome = shell.runOn(usesChroot ? *inChroot : *shell.session,
+                                                "import -f @/" + folder + (usesChroot ? "/. /" : " /app"));
+            EXPECT_EQ(outcome.status, kStatusFailed) << outcome.err;
+            ASSERT_EQ(shell.values("/app/dir"), expected) << "round " << round;
+        }
+    });
+}
+
+TEST(ServerChanges, DoNotConcernAnUnrelatedFolder) {
+    ShellWithExport shell;
+    shell.asOther("set /app/dir/0 hotfix");
+    shell.writeFile("other/dir/0", "release");
+    shell.run("import -f @/other /app");
+    EXPECT_EQ(shell.values("/app/dir").at("/0"), "release");
+}
+
 TEST(ServerChanges, AreReportedWithTheOptionThatDiscardsThem) {
     ShellWithExport shell;
     shell.asOther("set /app/dir/0 hotfix");

@@ -2,9 +2,11 @@
 // result.
 #include "tests/ui/support/tree_window.h"
 
+#include "lab/user_folder.h"
 #include "tests/ui/support/reviews.h"
 #include "ui/browser/views/changes_panel.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/known_folders.h"
 #include "ui/common/views/table.h"
 #include "ui/tree/views/destination_dialog.h"
 
@@ -375,6 +377,27 @@ TEST_F(Moves, TheUploadOfASubfolderKeepsAChangeOnTheServer) {
     tree().importFrom(conf + QStringLiteral("/config"));
     importAt("/app/config");
     EXPECT_TRUE(reviewRowShows("/app/config/db", "has changed on the server"));
+}
+
+TEST_F(Moves, TheTerminalKnowsADownloadedFolderUntilItsHistoryIsErased) {
+    const QString conf = folder.filePath(QStringLiteral("conf"));
+    connectAgain(false);
+    tree().downloadTo(conf, "/app");
+    ASSERT_TRUE(applyReview("download"));
+    const auto root =
+        ask<zk::jute::Stat>([](auto& client, auto done) { client.setData("/app", "hotfix", -1, done); });
+    ASSERT_TRUE(root);
+
+    const Journal& journal = Journal::of(*console->session());
+    const auto recordedZnodes = [&] {
+        journal.folder()->flush();
+        const auto link = zk::formats::exportLinkOf({root->czxid, root->ctime}, "/app", conf.toStdString());
+        return zk::formats::FolderStore(zk::lab::exportRecordsFolder()).load(link)->size();
+    };
+    EXPECT_EQ(recordedZnodes(), 3U);
+
+    KnownFolders::eraseCopies(*journal.folder(), journal.key());
+    EXPECT_EQ(recordedZnodes(), 0U);
 }
 
 TEST_F(Moves, ADownloadKeepsFilesThatAppearOrChangeDuringItsReview) {
