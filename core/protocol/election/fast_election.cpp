@@ -22,6 +22,10 @@ bool beats(const Vote& candidate, const Vote& current, const Quorum& quorum) {
            std::tie(current.peerEpoch, current.zxid, current.leader);
 }
 
+Sentence revokedDecisionReason(Sid leader) {
+    return Core::tr("the votes that elected server %1 as leader have changed", leader);
+}
+
 FastElection::FastElection(ElectionOptions options, trace::Tracer& tracer)
     : options_(std::move(options)), tracer_(tracer) {}
 
@@ -163,10 +167,13 @@ bool FastElection::undoes(Sid from, const Vote& vote) {
 void FastElection::undo(Instant now) {
     ++undone_;
     electors_.clear();
-    if (ready_.decided)
-        start(now, own_.zxid, own_.peerEpoch); // nobody has heard of the decision yet
-    else
-        ready_.undone = true;
+    ready_.undone = !ready_.decided;
+    if (ready_.undone) return;
+
+    // The server has not taken its role yet, but the trace already has the decision.
+    tracer_.tell(trace::StateChanged{ServerState::Looking, own_.zxid, own_.peerEpoch,
+                                     revokedDecisionReason(vote_.leader)});
+    start(now, own_.zxid, own_.peerEpoch);
 }
 
 // Votes of this round count together with those of servers that still look. All of them are also weighed

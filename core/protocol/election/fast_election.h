@@ -9,6 +9,9 @@
 
 namespace zk::election {
 
+// Returns the reason why a server that has chosen this leader becomes LOOKING again before it serves.
+Sentence revokedDecisionReason(Sid leader);
+
 class FastElection final : public Election {
   public:
     FastElection(ElectionOptions options, trace::Tracer& tracer);

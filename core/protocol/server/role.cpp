@@ -71,8 +71,7 @@ bool Role::pumpElection() {
     common_.ready.connectElectionPeers = common_.ready.connectElectionPeers || ready.connectAll;
     common_.ready.wakeAt = std::min(common_.ready.wakeAt, ready.wakeAt);
     if (ready.undone && !isLooking() && !isServing()) {
-        lookForLeader(
-            Core::tr("the votes that elected server %1 as leader have changed", election_->vote().leader));
+        lookForLeader(election::revokedDecisionReason(election_->vote().leader));
         return true;
     }
     if (!ready.decided || !isLooking() || abstention_) return false;

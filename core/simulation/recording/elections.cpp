@@ -146,6 +146,9 @@ void ElectionNarrator::narrate(const Event& event, ElectionScene& scene) {
     if (const auto* const decided = event.as<trace::ElectionDecided>())
         confirmChange(event.server, decided->vote);
 
+    // A newer round can replace a change that the server has not reported yet, even with the same candidate.
+    const bool changesVote = before.vote && server.vote && before.vote != server.vote &&
+                             (candidateOf(before) != candidateOf(server) || changes_.contains(event.server));
     if (event.is<trace::StateChanged>()) {
         changeState(event, before, scene);
     } else if (event.is<trace::ElectionDecided>()) {
@@ -154,8 +157,7 @@ void ElectionNarrator::narrate(const Event& event, ElectionScene& scene) {
         receivePacket(event, scene);
     } else if (event.is<trace::Serving>() && current_) {
         serve(event, scene);
-    } else if ((received != nullptr || server.polls) && before.vote && server.vote &&
-               candidateOf(before) != candidateOf(server)) {
+    } else if ((received != nullptr || server.polls) && changesVote) {
         ReplayStep step = stepOf(StepKind::VoteChange, event.at, event.server,
                                  {.vote = server.vote, .before = server.before, .polls = server.polls});
         if (received != nullptr) step.messages = {messageOf(event)};

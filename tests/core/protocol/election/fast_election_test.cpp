@@ -12,7 +12,8 @@ using std::chrono::seconds;
 
 class Silence : public trace::Sink {
   public:
-    void event(const trace::Event&) override {}
+    void event(const trace::Event& event) override { stateChanges += event.is<trace::StateChanged>(); }
+    int stateChanges = 0;
 };
 
 struct Single {
@@ -218,6 +219,7 @@ TEST(Election, ADecisionThatIsTakenBackInTheSameTurnIsNone) {
     const Ready ready = single.election->take();
     EXPECT_FALSE(ready.decided);
     EXPECT_FALSE(ready.undone) << "it has begun anew by itself";
+    EXPECT_EQ(single.silence.stateChanges, 1) << "a replay must show that the server is LOOKING again";
 }
 
 // 2 and 3 do not reach each other, and each would lead as soon as it has the vote of 1, which hears of 3

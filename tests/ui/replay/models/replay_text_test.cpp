@@ -479,6 +479,21 @@ TEST(Replays, AChangeStartsFromTheVoteThatWasShown) {
               "1 → 3");
 }
 
+TEST(Replays, AChangeIsShownIfANewerRoundConfirmsItInTheSameTurn) {
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    const Instant later = SimulatedClassroom::at(5);
+    Recording recording;
+    recording.begin(SimulatedClassroom(5).ensemble.servers(), {});
+    recording.recordEvents({{{}, {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {{}, {}, 1, zk::trace::VoteSent{2, kLooking, {1, {}, 1, 0}}},
+                            {later, {}, 1, zk::trace::VoteReceived{2, kLooking, {3, {}, 1, 0}}},
+                            {later, {}, 1, zk::trace::VoteReceived{3, kLooking, {3, {}, 2, 0}}},
+                            {later, {}, 1, zk::trace::VoteSent{2, kLooking, {3, {}, 2, 0}}}});
+    EXPECT_EQ(std::ranges::count(recording.elections().at(0).steps, ReplayStep::Kind::VoteChange,
+                                 &ReplayStep::kind),
+              1);
+}
+
 // Server 3 starts only after server 1 has changed its vote, and its own vote is reported last.
 TEST(Replays, TheVotesHaveFixedStagesWhicheverServerIsSlow) {
     using enum ReplayStep::Kind;
