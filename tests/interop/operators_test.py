@@ -13,6 +13,7 @@ VIV_SEEDS sets the number of seeds."""
 import contextlib
 import random
 import struct
+import subprocess
 import unittest
 
 import habits
@@ -189,6 +190,23 @@ class Operators(unittest.TestCase):
 
     def test_a_standalone_apache_server_loses_writes_after_the_same_mistakes(self):
         self.each_site(["apache"], 1, self.make_mistakes)
+
+    def test_a_server_refuses_the_directory_of_a_running_apache_server(self):
+        def start_on_another_port(site):
+            apache = site.machines[0].server
+            copy = apache.config.with_name("copy.cfg")
+            copy.write_text(f"{apache.config.read_text()}clientPort=0\n")
+
+            for state in "with an open log", "before its first write":
+                done = subprocess.run([peers.VIV, "server", "run", copy], capture_output=True, text=True, timeout=30)
+                self.assertEqual(done.returncode, 1, state)
+                self.assertIn(f"in use by Apache ZooKeeper (process {apache.process.pid})", done.stdout, state)
+
+                apache.kill()
+                apache.start()
+                peers.wait_for("Apache ZooKeeper to serve", site.machines[0].serves, 120)
+
+        self.each_site(["apache"], 1, start_on_another_port)
 
     def test_an_ensemble_survives_safe_habits(self):
         self.each_site(["vivarium"] * 3, 4, lambda site: self.apply(site, habits.SAFE_IN_AN_ENSEMBLE))

@@ -15,6 +15,7 @@
 
 #include "config/environment.h"
 #include "examine/queries.h"
+#include "host/apache_server.h"
 #include "host/data_access.h"
 #include "host/host.h"
 #include "host/host_signals.h"
@@ -184,7 +185,12 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         return 0;
     }
     if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
-    // This comes first, because the mode of a new file depends on that of its directory.
+    if (const auto unused = host::checkNoApacheServer(parsed.config); !unused) {
+        log.say(trace::Severity::Error, unused.error().message());
+        report({.problem = unused.error().message()});
+        return 1;
+    }
+    // This comes before the start, because the mode of a new file depends on that of its directory.
     for (const std::string& directory : {parsed.config.dataDir, parsed.config.dataLogDir})
         if (!directory.empty() && storage::restrictExistingData(directory))
             warn(Core::tr("%1/version-2 is no longer readable by other users; add backup users to its group",

@@ -9,6 +9,7 @@
 #include "base/path.h"
 #include "examine/queries.h"
 #include "explain/explain.h"
+#include "host/apache_server.h"
 #include "host/config_file.h"
 #include "host/data_access.h"
 #include "host/running_servers.h"
@@ -170,7 +171,8 @@ std::string whyLooking(const config::ServerConfig& config) {
     text += missing.empty() ? "." : "." + missing + "." + failures;
 
     if (hasQuorum)
-        text += "\nA reachable server does not vote if it has lost data. Its own status reports that.";
+        text += "\nThis is normal during an election. Otherwise check the others' status, because a server "
+                "that has lost data does not vote.";
 
     if (!registered.reason.empty()) return text + lastReasonText(registered.reason);
     return hasQuorum ? text + "\nIf this lasts, run \"viv explain\" on the logs of all servers." : text;
@@ -326,6 +328,8 @@ int checkConfig(const ServerArguments& arguments) {
     for (const std::string& directory : std::set{config.dataDir, config.dataLogDir})
         if (Sentence warning = host::dataAccessWarning(directory))
             parsed->warnings.push_back(std::move(warning));
+    if (const auto unused = host::checkNoApacheServer(config); !unused)
+        parsed->warnings.push_back(unused.error().sentence());
     for (const Sentence& warning : parsed->warnings)
         std::cerr << "warning: " << warning.english() << "\n";
 

@@ -1,11 +1,14 @@
 if(WIN32)
-  set(of_system data_access_windows.cpp end_signals_windows.cpp file_identity_windows.cpp host_signals_windows.cpp process_memory_other.cpp process_status_windows.cpp)
+  set(of_system apache_server_other.cpp data_access_windows.cpp end_signals_windows.cpp file_identity_windows.cpp host_signals_windows.cpp
+      process_memory_other.cpp process_status_windows.cpp)
   # Compiled separately, so that the macros of the Windows headers do not reach other files.
   set_source_files_properties(${of_system} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 elseif(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  set(of_system data_access_posix.cpp end_signals_posix.cpp file_identity_posix.cpp host_signals_posix.cpp process_memory_linux.cpp process_status_posix.cpp)
+  set(of_system apache_server_linux.cpp data_access_posix.cpp end_signals_posix.cpp file_identity_posix.cpp host_signals_posix.cpp
+      process_memory_linux.cpp process_status_posix.cpp)
 else()
-  set(of_system data_access_posix.cpp end_signals_posix.cpp file_identity_posix.cpp host_signals_posix.cpp process_memory_other.cpp process_status_posix.cpp)
+  set(of_system apache_server_other.cpp data_access_posix.cpp end_signals_posix.cpp file_identity_posix.cpp host_signals_posix.cpp
+      process_memory_other.cpp process_status_posix.cpp)
 endif()
 zk_module(host
   SOURCES peer_gate.cpp peer_handshake.cpp peer_host_check.cpp peer_sasl.cpp

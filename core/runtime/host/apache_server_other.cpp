@@ -1,0 +1,9 @@
+#include "host/apache_server.h"
+
+namespace zk::host {
+
+Result<void> checkNoApacheServer(const config::ServerConfig& /*config*/) {
+    return {};
+}
+
+} // namespace zk::host
