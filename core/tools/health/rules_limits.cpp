@@ -60,6 +60,10 @@ void forZnodesNearLimit(const Situation& situation, const Alarm& alarm, const Ma
         Finding& finding = describe(*znode, approach);
         finding.path = znode->size.path;
         if (approach.isReached()) finding.severity = Severity::Critical;
+        if (close.size() > kMostFindings)
+            finding.evidence = followedBy(
+                finding.evidence,
+                Core::tr("%1 znodes are near this limit, and only the closest are reported.", close.size()));
     }
 }
 

@@ -579,12 +579,11 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
 
     if (!session_ || !session_->problem() || !report.quorum.exists || isLoginRejected()) return;
 
-    // Unless the servers demand a login, they may be unable to open sessions for any client.
+    // Without a session, the monitor can neither time a request nor survey the tree.
     add("no-session",
         Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
                  session_->problem()),
-        Core::tr("Check the connect string and the credentials."), false,
-        session_->hasFailedAuthentication() ? NarrowsScope : Inconclusive);
+        Core::tr("Check the connect string and the credentials."), false, Inconclusive);
 }
 
 void EnsembleMonitor::send(health::Command command, const std::optional<client::Address>& member,
