@@ -2,6 +2,7 @@
 #include "inspect/deletion_search.h"
 #include "inspect/moment.h"
 #include "inspect/txn_index.h"
+#include "subtrees/sequence_counter.h"
 
 #include <algorithm>
 #include <set>
@@ -70,6 +71,8 @@ class FullerTreeSearch {
     const std::optional<FullerTree>& result() const { return fullest_; }
 
     void examine(const LoggedChange& change) {
+        if (tree::nameOf(change.path) == subtrees::kTemporaryChild) return;
+
         const bool isSequential = looksSequential(change.path);
         if (change.kind == ZnodeChange::Kind::Create) {
             consumed_.erase(change.path);

@@ -12,8 +12,6 @@
 namespace zk::subtrees {
 namespace {
 
-constexpr std::string_view kTemporaryChild = "vivarium-counter";
-
 using StepOutcomes = Result<std::vector<client::OpOutcome>>;
 
 bool isFailedStep(const client::OpOutcome& outcome) {

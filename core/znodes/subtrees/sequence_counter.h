@@ -17,6 +17,8 @@ namespace zk::subtrees {
 
 // The maximum number by which one parent's counter is advanced. Each step adds two operations to the log.
 inline constexpr std::int64_t kMaxCounterSteps = 10'000'000;
+// The name of the child that each step creates and deletes.
+inline constexpr std::string_view kTemporaryChild = "vivarium-counter";
 
 // Returns the number in the last ten characters of a path, or -1 if no server could have generated them.
 std::int64_t sequenceOf(std::string_view path);

@@ -115,6 +115,13 @@ TEST(WholeDeletions, AnInterruptedAttemptIsOfferedBeforeARestore) {
     }
 }
 
+TEST(WholeDeletions, AdvancingASequenceCounterDeletesNothing) {
+    OrdersHistory history(1);
+    history.files.as(OrdersHistory::kCulprit).create("/orders/queue/vivarium-counter");
+    history.files.remove("/orders/queue/vivarium-counter");
+    EXPECT_FALSE(history.fullerThan(history.files.last()));
+}
+
 TEST(WholeDeletions, AFailedAttemptIsOfferedEvenIfItDeletedOnlyAFewJobs) {
     for (const unsigned seed : zk::test::SeedRange(8)) {
         OrdersHistory history(seed);
