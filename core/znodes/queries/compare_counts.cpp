@@ -38,12 +38,12 @@ Verdict CompareCounts::verdict() const {
              {},
              NarrowsScope});
     if (withoutAcl > 0)
-        made.omit(
-            {"no-acls",
-             Core::tr("The ACLs of %1 {znode|znodes} were not compared, because the file or folder has none.",
-                      withoutAcl),
-             {},
-             NarrowsScope});
+        made.omit({"no-acls",
+                   Core::tr("The ACLs of %1 {znode|znodes} were not compared, because one side is a folder, "
+                            "or a file without ACLs.",
+                            withoutAcl),
+                   {},
+                   NarrowsScope});
     if (implied > 0)
         made.omit({"implied-parents",
                    Core::tr("%1 {parent was|parents were} not compared, because the file has only "

@@ -4,6 +4,7 @@
 #include "plan/follow_up.h"
 #include "plan/messages.h"
 #include "plan/replica_loss.h"
+#include "plan/server_limits.h"
 #include "subtrees/sequence_counter.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
@@ -274,6 +275,9 @@ QStringList reviewWarnings(const Review& review) {
     if (review.undoability() == Review::Undoability::Partial) warnings += fromCore(summary.lostCounters);
     if (summary.invalidValues > 0)
         warnings += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));
+    if (summary.mayExceedLimit)
+        if (const auto oversized = plan::oversizedValueWarnings(shown); !oversized.empty())
+            warnings += fromCore(oversized.front());
     if (summary.atRisk > 0)
         warnings += Review::tr("%Ln znodes are expected to fail.", nullptr, int(summary.atRisk));
     if (countersMayAffectApplications(shown))
