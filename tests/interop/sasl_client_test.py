@@ -167,6 +167,9 @@ class SaslClient(unittest.TestCase):
         self.assertNotIn("has no session", report(self.digest))
         self.assertRegex(report(self.wrong), '"login-rejected", "severity": "warning".*rejected the SASL login of user alice')
 
+    def test_health_is_inconclusive_without_a_required_login(self):
+        self.assertIn("has no session", self.viv("health", self.digest_server, None, "--interval", "0.1", "--verbose", status=5))
+
     def test_the_benchmarks_log_in(self):
         small = ("--sessions", "2", "--keys", "5", "--rounds", "1", "--seconds", "0.05", "--warm-up", "0")
         self.viv("bench", self.digest_server, self.digest, *small)
