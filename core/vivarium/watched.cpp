@@ -27,9 +27,9 @@ struct Watched<T>::Impl {
         host.session->run([&](AsyncClient& client) {
             const auto recipe = std::make_shared<Recipe>(client, arguments...);
             host.recipe = recipe;
-            recipe->start([this, convert](const auto& value) {
+            recipe->start([this, convert](auto value) {
                 if (value)
-                    copy->publish(convert(*value));
+                    copy->publish(convert(std::move(*value)));
                 else
                     copy->fail(toPublicError("watch", host.path, value.error()));
             });

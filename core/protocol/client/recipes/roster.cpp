@@ -22,7 +22,7 @@ void Roster::list() {
                         --underWay_;
                         if (children) return take(children->names);
                         if (!is(children.error(), ErrorCode::NoNode)) return fail(children.error());
-                        listed_.clear();
+                        keepOnly({});
                         awaitCreation();
                     }));
 }
@@ -40,17 +40,28 @@ void Roster::awaitCreation() {
 }
 
 void Roster::take(const std::vector<std::string>& names) {
-    std::map<std::string, bool> before = std::move(listed_);
-    listed_.clear();
-    std::vector<std::string> fresh;
-    for (const std::string& name : names) {
-        const auto known = before.find(name);
-        if (known == before.end()) fresh.push_back(name);
-        listed_[name] = known != before.end() && known->second;
-    }
-    for (const std::string& name : fresh)
-        read(name);
+    for (const std::string& name : names)
+        if (listed_.insert(name).second) read(name);
+    if (listed_.size() > names.size()) keepOnly(names);
     settle();
+}
+
+void Roster::keepOnly(const std::vector<std::string>& names) {
+    listed_ = {names.begin(), names.end()};
+    if (std::erase_if(members_, [this](const auto& member) { return !listed_.contains(member.first); }) > 0)
+        hasChanged_ = true;
+}
+
+void Roster::store(const std::string& name, const std::string& data) {
+    listed_.insert(name);
+    const auto [member, isNew] = members_.try_emplace(name);
+    if (isNew || member->second != data) hasChanged_ = true;
+    member->second = data;
+}
+
+void Roster::forget(const std::string& name) {
+    listed_.erase(name);
+    if (members_.erase(name) > 0) hasChanged_ = true;
 }
 
 void Roster::read(const std::string& name) {
@@ -61,31 +72,19 @@ void Roster::read(const std::string& name) {
         if (event.type == EventType::DataChanged)
             read(name);
         else
-            listed_.erase(name);
+            forget(name);
     });
     persistData(client_, below(path_, name), watcher, life_.bind([this, name](const Result<Data>& data) {
         --underWay_;
         if (!data && !is(data.error(), ErrorCode::NoNode)) return fail(data.error());
-        if (data) {
-            listed_[name] = true;
-            known_[name] = data->bytes.value_or("");
-        } else {
-            listed_.erase(name);
-        }
+        data ? store(name, data->bytes.value_or("")) : forget(name);
         settle();
     }));
 }
 
 // Tells the members once nothing is under way.
 void Roster::settle() {
-    if (underWay_ > 0) return;
-    Members now;
-    for (const auto& [name, read] : listed_)
-        if (read) now[name] = known_[name];
-    known_ = now;
-    if (told_ && now == members_) return;
-    told_ = true;
-    members_ = std::move(now);
+    if (underWay_ > 0 || !std::exchange(hasChanged_, false)) return;
     if (const auto changed = changed_) changed(Members(members_));
 }
 

@@ -5,6 +5,7 @@
 #include "client/recipes/common.h"
 
 #include <map>
+#include <unordered_set>
 
 namespace zk::client::recipes {
 
@@ -17,12 +18,13 @@ class Roster {
     // may be missing, then there are none, and it is waited for. Errors: the operations' own, or the session
     // is over; nothing comes after one. Changes that follow one another quickly may be told as one.
     void start(Callback<Members> changed);
-    // As they were told last.
-    const Members& members() const { return members_; }
 
   private:
     void list();
     void take(const std::vector<std::string>& names);
+    void keepOnly(const std::vector<std::string>& names);
+    void store(const std::string& name, const std::string& data);
+    void forget(const std::string& name);
     void read(const std::string& name);
     void awaitCreation();
     void settle();
@@ -31,10 +33,10 @@ class Roster {
     Client& client_;
     const std::string path_;
     Callback<Members> changed_;
-    Members known_, members_;            // as read so far, as told
-    std::map<std::string, bool> listed_; // true: it has been read since it was listed
+    Members members_;
+    std::unordered_set<std::string> listed_; // The members, and the children that are being read.
     std::size_t underWay_ = 0;
-    bool told_ = false;
+    bool hasChanged_ = true; // True until the current members have been reported.
     Life life_;
     Subscription subscription_;
 };

@@ -88,7 +88,6 @@ TEST(Group, MembersComeAndGoAndAreSeen) {
     bob.announce();
     ASSERT_TRUE(room.until([&] { return onlooker.sees({{"ann", "3"}, {"bob", "2"}}); }));
     EXPECT_EQ(onlooker.told.size(), 6u) << "each change is told once";
-    EXPECT_EQ(onlooker.roster->members(), onlooker.told.back());
 }
 
 TEST(Group, AMemberThatDiesIsGoneWithItsSession) {
