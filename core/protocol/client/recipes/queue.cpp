@@ -10,6 +10,12 @@ namespace {
 
 constexpr std::string_view kEntry = "entry-";
 
+// Each creation and deletion of a child increments cversion, so only a creation changes this sum.
+bool hasNoNewChild(const jute::Stat& before, const jute::Stat& now) {
+    const auto sum = [](const jute::Stat& stat) { return std::int64_t{stat.cversion} + stat.numChildren; };
+    return before.czxid == now.czxid && sum(before) == sum(now);
+}
+
 // Only the creation itself is asked for once; it is not known to be harmless twice.
 void putEntry(Client& client, const std::string& path, const std::string& prefix, const std::string& data,
               Callback<std::string> done) {
@@ -75,6 +81,8 @@ void Queue::reportEmpty() {
 void Queue::list() {
     busy_ = !takes_.empty();
     if (!busy_) return;
+    if (!entries_.empty()) return checkEntries();
+
     const bool setsWatch = !watching_;
     Watcher changed;
     if (setsWatch)
@@ -85,7 +93,11 @@ void Queue::list() {
     persistChildren(client_, path_, changed, life_.bind([this, setsWatch](Result<Children> children) {
         if (children) {
             if (setsWatch) watching_ = true;
-            return takeFirst(std::move(children->names));
+            entries_ = std::move(children->names);
+            listedStat_ = children->stat;
+            std::erase_if(entries_, [](const std::string& name) { return !name.starts_with(kEntry); });
+            std::ranges::make_heap(entries_, std::greater());
+            return takeFirst();
         }
         if (!is(children.error(), ErrorCode::NoNode)) return fail(children.error());
         ensurePath(client_, path_,
@@ -93,18 +105,32 @@ void Queue::list() {
     }));
 }
 
-void Queue::takeFirst(std::vector<std::string> names) {
-    std::erase_if(names, [](const std::string& name) { return !name.starts_with(kEntry); });
-    const auto first = std::ranges::min_element(names);
-    if (first == names.end()) {
+// Continues with the last list, unless a new entry may have a higher priority, or other consumers have taken
+// so many entries that a new list is faster than trying each.
+void Queue::checkEntries() {
+    const auto isUsable = [this](const jute::Stat& now) {
+        constexpr std::int32_t kNamesPerRequest = 1000; // Listing these costs about as much as one request.
+        const auto takenByOthers = std::ssize(entries_) - now.numChildren;
+        return hasNoNewChild(listedStat_, now) && takenByOthers <= now.numChildren / kNamesPerRequest;
+    };
+    persistExists(client_, path_, {}, life_.bind([this, isUsable](const auto& stat) {
+        if (stat && *stat && isUsable(**stat)) return takeFirst();
+        entries_.clear();
+        list();
+    }));
+}
+
+void Queue::takeFirst() {
+    if (entries_.empty()) {
         if (!watching_) return list(); // An earlier watch fired while this request was in flight.
         empty_ = true; // until the watch fires
         return reportEmpty();
     }
-    const std::string name = *first;
+
+    const std::string name = entries_.front();
     persistData(client_, below(path_, name), {}, life_.bind([this, name](const Result<Data>& data) {
         if (data) return remove({name, data->bytes.value_or("")});
-        is(data.error(), ErrorCode::NoNode) ? list() : fail(data.error()); // another was first
+        is(data.error(), ErrorCode::NoNode) ? skipFirst() : fail(data.error()); // another was first
     }));
 }
 
@@ -113,7 +139,7 @@ void Queue::remove(Taken taken) {
     if (!busy_) return;
     client_.remove(below(path_, taken.name), -1, life_.bind([this, taken](const Result<void>& removed) {
         if (removed) return give(taken);
-        if (is(removed.error(), ErrorCode::NoNode)) return list();
+        if (is(removed.error(), ErrorCode::NoNode)) return skipFirst();
         is(removed.error(), ErrorCode::ConnectionLoss) ? doubt(taken) : fail(removed.error());
     }));
 }
@@ -131,7 +157,18 @@ void Queue::doubt(Taken taken) {
     }));
 }
 
+void Queue::dropFirst() {
+    std::ranges::pop_heap(entries_, std::greater());
+    entries_.pop_back();
+}
+
+void Queue::skipFirst() {
+    dropFirst();
+    list();
+}
+
 void Queue::give(Taken taken) {
+    dropFirst();
     if (takes_.empty()) {
         unclaimed_ = std::move(taken);
         busy_ = false;
@@ -147,6 +184,7 @@ void Queue::fail(const Error& error) {
     life_.renew();
     subscription_.reset();
     busy_ = watching_ = empty_ = false;
+    entries_.clear();
     for (const Take& each : std::exchange(takes_, {}))
         each.done(error);
 }

@@ -50,7 +50,10 @@ class Queue {
 
     void list();
     void reportEmpty();
-    void takeFirst(std::vector<std::string> names);
+    void checkEntries();
+    void takeFirst();
+    void dropFirst();
+    void skipFirst();
     void remove(Taken taken);
     void doubt(Taken taken);
     void give(Taken taken);
@@ -60,6 +63,8 @@ class Queue {
     const std::string path_;
     std::deque<Take> takes_;
     TakeNumber lastTake_ = 0;
+    std::vector<std::string> entries_; // The rest of the last list, as a heap with the first entry on top.
+    jute::Stat listedStat_;            // The queue's stat at the time of that list.
     std::optional<Taken> unclaimed_; // An entry that was deleted for a cancelled take.
     bool busy_ = false;     // with the first of them
     bool watching_ = false; // a watch of the entries has not fired yet

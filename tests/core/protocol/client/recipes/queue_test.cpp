@@ -1,4 +1,5 @@
 // Queue and DoubleBarrier.
+#include "client/forwarding_client.h"
 #include "client/recipes/double_barrier.h"
 #include "client/recipes/queue.h"
 
@@ -48,6 +49,53 @@ TEST(Queue, FirstInFirstOutWithinAPriority) {
         EXPECT_EQ(refused.error().code,
                   boost::system::errc::make_error_code(boost::system::errc::invalid_argument));
     }
+}
+
+TEST(Queue, EachTakeReturnsTheFirstEntryOnTheServer) {
+    for (const std::uint64_t seed : zk::test::SeedRange(5)) {
+        Room room(seed);
+        const auto session = room.session();
+        Queue one(session->client(), "/q"), other(session->client(), "/q");
+        std::multimap<int, std::string> expected;
+
+        for (int step = 0; step < 200; ++step) {
+            Queue& queue = room.rng.below(4) == 0 ? other : one;
+            if (step < 60 || expected.empty() || room.rng.below(4) == 0) {
+                const auto entry = expected.emplace(static_cast<int>(room.rng.below(3)), std::to_string(step));
+                put(room, *session, queue, entry->second, entry->first);
+            } else {
+                ASSERT_EQ(take(room, *session, queue), expected.extract(expected.begin()).mapped()) << seed;
+            }
+        }
+    }
+}
+
+TEST(Queue, ALongQueueIsListedOnceWhileTwoConsumersTakeItsEntries) {
+    struct CountingClient : ForwardingClient {
+        explicit CountingClient(Client& client) : next(client) {}
+        Client& target() const override { return next; }
+        void getChildren(std::string path, Watcher watcher, Callback<Children> done) override {
+            ++lists;
+            next.getChildren(std::move(path), std::move(watcher), std::move(done));
+        }
+
+        Client& next;
+        int lists = 0;
+    };
+
+    Room room;
+    const auto session = room.session();
+    CountingClient counting(session->client());
+    Queue one(counting, "/q"), other(counting, "/q");
+    put(room, *session, one, "0");
+    session->use([&](Client&) {
+        for (int number = 1; number < 1100; ++number)
+            one.put(std::to_string(number), [](const auto&) {});
+    });
+
+    for (int number = 0; number < 20; ++number)
+        EXPECT_EQ(take(room, *session, number % 2 == 0 ? one : other), std::to_string(number));
+    EXPECT_EQ(counting.lists, 2);
 }
 
 TEST(Queue, AConsumerWaitsForWhatComes) {
