@@ -512,9 +512,9 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
             "record-too-large", Weight::Fault, Ending::Joined,
             Core::tr("%1 read a record that exceeds jute.maxbuffer or is invalid", who),
             Core::tr(
-                "Add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with the same value "
-                "above the logged length, and restart them. Apache ZooKeeper ignores this setting "
-                "in zoo.cfg. If the server failed while loading its data, first run \"viv inspect check "
+                "Set jute.maxbuffer on all servers to the same value above the logged length, and restart "
+                "them. Vivarium reads it from zoo.cfg, but Apache ZooKeeper needs -Djute.maxbuffer=BYTES in "
+                "SERVER_JVMFLAGS. If the server failed while loading its data, first run \"viv inspect check "
                 "zoo.cfg\", which distinguishes a large record from a damaged file. Otherwise a length of "
                 "hundreds of megabytes means that another program connected to the quorum port. "
                 "The log does not show what the record contains. It can be a large value or multi, or the "

@@ -27,9 +27,10 @@ Cause limitProblem(const Sentence& who, const Entry& entry) {
         Cause cause = clientFault(
             "client-over-limit",
             Core::tr("%1 disconnected %2 for a request that exceeded jute.maxbuffer", who, client),
-            Core::tr("Make the client send smaller values or fewer operations at once. Otherwise add "
-                     "-Djute.maxbuffer=BYTES to the JVM options of all servers and Java clients. Apache "
-                     "ZooKeeper ignores this setting in zoo.cfg."));
+            Core::tr("Make the client send smaller values or fewer operations at once. Otherwise raise "
+                     "jute.maxbuffer on all servers and Java clients. Vivarium reads it from zoo.cfg or the "
+                     "lab's settings, but Apache ZooKeeper and Java clients need the JVM option "
+                     "-Djute.maxbuffer=BYTES."));
         cause.evidence = packetEvidence(entry);
         return cause;
     }

@@ -153,14 +153,15 @@ const std::vector<Rule> kRules{
      "A child list takes 80% of the packet limit, or takes 25% and will reach the limit within a week. It is "
      "critical at the limit.",
      Core::tr("Delete the children that are no longer needed, or spread them over several parents. Otherwise "
-              "raise the JVM option -Djute.maxbuffer on every server and client. Clients that list too many "
+              "raise jute.maxbuffer on every server and client (in zoo.cfg for Vivarium, and with the JVM "
+              "option -Djute.maxbuffer for Apache ZooKeeper and Java clients). Clients that list too many "
               "children lose their connection.")},
     {"large-value", Severity::Warning, 6, Page::Space, checkValues, "Survey",
      "A value takes 80% of the packet limit, or takes 25% and will reach the limit within a week. It is "
      "critical at the limit.",
-     Core::tr("Compress or split the value, or store it elsewhere. Otherwise raise the JVM option "
-              "-Djute.maxbuffer on every "
-              "server and client. Clients that exceed the limit lose their connection.")},
+     Core::tr("Compress or split the value, or store it elsewhere. Otherwise raise jute.maxbuffer on every "
+              "server and client (in zoo.cfg for Vivarium, and with the JVM option -Djute.maxbuffer for "
+              "Apache ZooKeeper and Java clients). Clients that exceed the limit lose their connection.")},
     {"tree-growing", Severity::Warning, 6, Page::Space, checkTree, "`srvr`, `mntr` for the size",
      "The tree grew steadily by a fifth, and by 10,000 znodes or 64 MB, over about 60, 720 or 17,280 polls.",
      Core::tr("Find the growing subtree in Space, and let its application delete what it no longer needs. "

@@ -287,8 +287,9 @@ void SnapshotChecker::reportLargeValues(const tree::DataTree& tree, const TreeSu
             .problem = Core::tr("The value of %1 has %2 bytes, which exceeds jute.maxbuffer (%3).", path,
                                 bytes, run_.report.options.maxBuffer),
             .consequence = Core::tr("A client with the same limit is disconnected when it reads the value."),
-            .remedy = Core::tr("Make the value smaller, or raise the JVM option -Djute.maxbuffer on all "
-                               "servers and clients. "
+            .remedy = Core::tr("Make the value smaller, or raise jute.maxbuffer on every server and client "
+                               "(in zoo.cfg for Vivarium, and with the JVM option -Djute.maxbuffer for "
+                               "Apache ZooKeeper and Java clients). "
                                "If it is already higher, run the check with that limit.")};
 
         if (const Position count = directory_.countUpTo(znode->persisted().mzxid); count > state.first) {

@@ -111,7 +111,7 @@ void describeRepair(const DataDirectory& directory, RepairPlan& plan) {
         plan.losses.push_back(Core::tr("The oversized value of %1 is replaced with an empty value.", path));
     if (!plan.state.oversized.empty())
         plan.notes.push_back(Core::tr("To keep oversized values, repair with a higher jute.maxbuffer, and "
-                                      "start the servers with the same -Djute.maxbuffer. "
+                                      "start the servers with the same limit. "
                                       "Otherwise the copy differs from the other members at the same zxid, "
                                       "so it must replace the data of all members."));
 

@@ -10,9 +10,11 @@ bool exceedsDefaultLimit(std::string_view path, std::size_t valueBytes) {
 }
 
 Sentence oversizedValueText(std::size_t valueBytes) {
-    return Core::tr("the value has %1 {byte|bytes}, which is too large for ZooKeeper's default request limit "
-                    "of 1 MB. Use a smaller value, or raise the JVM option -Djute.maxbuffer on every server.",
-                    valueBytes);
+    return Core::tr(
+        "the value has %1 {byte|bytes}, which is too large for ZooKeeper's default request limit "
+        "of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server: in zoo.cfg or the "
+        "lab's settings for Vivarium, or with the JVM option -Djute.maxbuffer for Apache ZooKeeper.",
+        valueBytes);
 }
 
 Error explainOversizedWrite(Error error, std::string_view path, std::size_t valueBytes) {

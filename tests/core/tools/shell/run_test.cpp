@@ -175,7 +175,8 @@ TEST(ShellRun, ALostOversizedWriteNamesItsSizeAndTheLimit) {
     for (const char* verb : {"create", "set"}) {
         const std::string error = bench.run({verb, "/a", std::string(2'000'000, 'x')}).err;
         EXPECT_NE(error.find("2000000 bytes"), std::string::npos) << error;
-        EXPECT_NE(error.find("jute.maxbuffer"), std::string::npos) << error;
+        for (const char* const advice : {"jute.maxbuffer on every server: in zoo.cfg", "-Djute.maxbuffer"})
+            EXPECT_NE(error.find(advice), std::string::npos) << error;
         EXPECT_EQ(bench.run({verb, "/a", "small"}).err.find("jute.maxbuffer"), std::string::npos);
     }
 }
