@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 
 namespace zk::viv {
@@ -30,6 +31,10 @@ void printUtf8();
 
 // Makes standard input deliver its bytes unchanged. Only Windows needs this.
 void useBinaryInput();
+
+// Waits for standard input, and reads what has arrived, bypassing std::cin. Returns the number of bytes,
+// which is 0 at the end of the input and after an error.
+std::size_t readAvailableInput(std::span<char> buffer);
 
 // Prompts without echoing the input. Returns nothing if there is no terminal or the user presses Ctrl+C.
 std::optional<std::string> promptForSecret(const std::string& question);

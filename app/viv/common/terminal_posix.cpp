@@ -5,6 +5,7 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstdlib>
 
 namespace zk::viv {
@@ -64,5 +65,13 @@ std::optional<std::string> promptForSecret(const std::string& question) {
 }
 
 void useBinaryInput() {}
+
+std::size_t readAvailableInput(std::span<char> buffer) {
+    for (;;) {
+        const ssize_t count = ::read(STDIN_FILENO, buffer.data(), buffer.size());
+        if (count >= 0) return static_cast<std::size_t>(count);
+        if (errno != EINTR) return 0;
+    }
+}
 
 } // namespace zk::viv

@@ -63,4 +63,9 @@ void useBinaryInput() {
     _setmode(_fileno(stdin), _O_BINARY);
 }
 
+std::size_t readAvailableInput(std::span<char> buffer) {
+    const int count = _read(_fileno(stdin), buffer.data(), static_cast<unsigned>(buffer.size()));
+    return count > 0 ? static_cast<std::size_t>(count) : 0;
+}
+
 } // namespace zk::viv

@@ -1,16 +1,29 @@
 #include "viv/shell/line_reader.h"
 
 #include "base/text_file.h"
+#include "viv/common/terminal.h"
 
-#include <iostream>
+#include <array>
+#include <istream>
 
 namespace zk::viv {
 
 namespace {
 
+// std::cin has no buffer of its own, so it locks the C library's stream for each byte.
+class StandardInput : public std::streambuf {
+    int_type underflow() override {
+        const std::size_t count = readAvailableInput(buffer_);
+        setg(buffer_.data(), buffer_.data(), buffer_.data() + count);
+        return count > 0 ? traits_type::to_int_type(buffer_[0]) : traits_type::eof();
+    }
+
+    std::array<char, 4096> buffer_{};
+};
+
 class PlainReader : public LineReader {
   public:
-    explicit PlainReader(std::istream& in) : in_(*in.rdbuf()) {}
+    explicit PlainReader(std::streambuf& in) : in_(in) {}
 
     std::optional<std::string> read(const std::string&) override {
         std::size_t end = text_.find('\n');
@@ -58,11 +71,12 @@ class PlainReader : public LineReader {
 } // namespace
 
 std::unique_ptr<LineReader> makePlainReader(std::istream& in) {
-    return std::make_unique<PlainReader>(in);
+    return std::make_unique<PlainReader>(*in.rdbuf());
 }
 
 std::unique_ptr<LineReader> makePlainReader() {
-    return makePlainReader(std::cin);
+    static StandardInput input;
+    return std::make_unique<PlainReader>(input);
 }
 
 } // namespace zk::viv
