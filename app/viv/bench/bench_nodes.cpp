@@ -2,6 +2,7 @@
 
 #include "viv/bench/bench_report.h"
 #include "viv/commands.h"
+#include "viv/common/terminal_progress.h"
 
 #include "host/process_memory.h"
 
@@ -31,7 +32,9 @@ std::string text(const BenchNodes& bench, const load::NodeResult& result, std::o
 } // namespace
 
 int runBenchNodes(const BenchNodes& bench) {
+    auto progress = elapsedTimeOnTerminal("Creating and listing the znodes");
     const auto result = load::loadNodes(bench.load);
+    progress.reset();
     if (!result) return fail(result.error().message());
     std::optional<double> memory;
     if (bench.pid != 0) {
@@ -52,9 +55,12 @@ int runBenchNodes(const BenchNodes& bench) {
     } else {
         std::cout << text(bench, *result, memory) << std::flush;
     }
-    if (!bench.keep)
-        if (const auto removed = load::removeNodes(bench.load); !removed)
-            return fail(removed.error().message());
+    if (!bench.keep) {
+        progress = elapsedTimeOnTerminal("Deleting the znodes");
+        const auto removed = load::removeNodes(bench.load);
+        progress.reset();
+        if (!removed) return fail(removed.error().message());
+    }
     if (result->refused == 0) return 0;
 
     return fail(

@@ -2,6 +2,7 @@
 #include "viv/commands.h"
 
 #include "viv/common/auth_arguments.h"
+#include "viv/common/terminal_progress.h"
 #include "viv/common/tls_arguments.h"
 #include "viv/common/verdict_status.h"
 #include "viv/health/health_text.h"
@@ -184,6 +185,10 @@ int runHealth(const HealthArguments& arguments, const ensemble::AddressFilter& m
         return arguments.reportFile.empty() || saveHtmlReport(arguments.reportFile, page);
     };
 
+    // While kubectl opens its forwards, its login plug-in may be using the terminal.
+    const auto showProgress = [] { return elapsedTimeOnTerminal("Checking the ensemble"); };
+    auto progress = isTarget ? nullptr : showProgress();
+
     while (const SharedReport report = queue.take()) {
         // The time that kubectl takes to open its forwards does not count.
         if (isTarget && report->rounds == 0) started = std::chrono::steady_clock::now();
@@ -191,8 +196,12 @@ int runHealth(const HealthArguments& arguments, const ensemble::AddressFilter& m
         page.events.insert(page.events.begin(), report->events.rbegin(), report->events.rend());
         page.events.resize(std::min(page.events.size(), kReportedEvents));
 
-        if (!arguments.watch && !endsCheck(*report, *options, std::chrono::steady_clock::now() - started))
+        if (!arguments.watch && !endsCheck(*report, *options, std::chrono::steady_clock::now() - started)) {
+            if (!progress && report->rounds > 0) progress = showProgress();
             continue;
+        }
+
+        progress.reset();
         std::cout << (arguments.json ? healthJson(page.report)
                                      : (printed ? "\n" : "") + healthText(page.report, arguments.isVerbose))
                   << std::flush;

@@ -3,7 +3,7 @@
 #include "lab/user_folder.h"
 #include "shell/print.h"
 #include "viv/common/terminal.h"
-#include "viv/shell/terminal_progress.h"
+#include "viv/common/terminal_progress.h"
 #include "writes/resolving_client.h"
 
 #include <fmt/format.h>
@@ -173,8 +173,9 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
     auto running = std::make_shared<Running>();
     // The command's callbacks can be stored in `running`, so they must not own it.
     const auto update = [shared = shared_, weak = std::weak_ptr(running)](const auto& change) {
-        const std::lock_guard lock(shared->mutex);
+        std::unique_lock lock(shared->mutex);
         if (const auto state = weak.lock()) change(*state);
+        lock.unlock(); // Otherwise the waiting thread would wake only to wait for the mutex.
         shared->changed.notify_all();
     };
     const scheduling::Stopped stopped = [weak = std::weak_ptr(running)] {

@@ -1,5 +1,5 @@
 // Tests the line that shows the progress of a shell command.
-#include "viv/shell/terminal_progress.h"
+#include "viv/common/terminal_progress.h"
 
 #include <gtest/gtest.h>
 

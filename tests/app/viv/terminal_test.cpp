@@ -65,6 +65,24 @@ std::string showsUntil(int terminal, const std::string& part) {
 
 } // namespace
 
+TEST(Terminal, HealthShowsProgressUntilItsCheckEnds) {
+    const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);
+    ASSERT_TRUE(terminal >= 0 && ::grantpt(terminal) == 0 && ::unlockpt(terminal) == 0);
+    std::FILE* const end = std::fopen(::ptsname(terminal), "r+");
+    ASSERT_NE(end, nullptr);
+
+    process::child health(process::exe = VIV_PROGRAM,
+                          process::args = {"health", "--server", "127.0.0.1:" + std::to_string(freePort())},
+                          process::std_out > process::null, process::std_err > end);
+    const std::string shown = showsUntil(terminal, "No server is reachable");
+    EXPECT_NE(shown.find("Checking the ensemble"), std::string::npos) << shown;
+    EXPECT_NE(shown.find(" \rNo server is reachable"), std::string::npos) << "the line is erased first";
+
+    health.wait();
+    std::fclose(end);
+    ::close(terminal);
+}
+
 #ifdef __linux__
 TEST(Terminal, ALineThatTheTerminalHasCutIsNotRun) {
     const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);

@@ -1,8 +1,10 @@
-#include "viv/shell/terminal_progress.h"
+#include "viv/common/terminal_progress.h"
+
+#include "viv/common/terminal.h"
 
 #include <fmt/format.h>
 
-#include <ostream>
+#include <iostream>
 #include <utility>
 
 namespace zk::viv {
@@ -47,6 +49,17 @@ void TerminalProgress::keepDrawing(const std::function<std::string()>& describe)
     std::unique_lock lock(mutex_);
     for (auto pause = kDelay; !ended_.wait_for(lock, pause, [this] { return hasEnded_; }); pause = kInterval)
         if (!isSuspended_ && !hasOwnLine_) draw(describe());
+}
+
+std::unique_ptr<TerminalProgress> progressOnTerminal(std::function<std::string()> describe) {
+    return terminals().err ? std::make_unique<TerminalProgress>(std::cerr, std::move(describe)) : nullptr;
+}
+
+std::unique_ptr<TerminalProgress> elapsedTimeOnTerminal(std::string activity) {
+    using Clock = std::chrono::steady_clock;
+    return progressOnTerminal([activity = std::move(activity), start = Clock::now()] {
+        return fmt::format("{} ({} s)", activity, (Clock::now() - start) / std::chrono::seconds(1));
+    });
 }
 
 } // namespace zk::viv

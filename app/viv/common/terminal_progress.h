@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <functional>
 #include <iosfwd>
+#include <memory>
 #include <mutex>
 #include <string>
 #include <thread>
@@ -39,5 +40,10 @@ class TerminalProgress {
     bool hasEnded_ = false, isSuspended_ = false, hasOwnLine_ = false;
     std::thread thread_;
 };
+
+// Shows progress on standard error until the result is destroyed. Returns null if that is not a terminal.
+std::unique_ptr<TerminalProgress> progressOnTerminal(std::function<std::string()> describe);
+// Like progressOnTerminal(), with a line such as "Starting the servers (3 s)".
+std::unique_ptr<TerminalProgress> elapsedTimeOnTerminal(std::string activity);
 
 } // namespace zk::viv
