@@ -2,6 +2,8 @@
 import json
 import pathlib
 import queue
+import socket
+import struct
 import subprocess
 import tempfile
 import time
@@ -159,6 +161,20 @@ class Kazoo(FaultCases, unittest.TestCase):
 
     def exists(self, path):
         return self.client.exists(path) is not None
+
+
+class ManySessions(unittest.TestCase):
+    def test_expire_all_with_more_sessions_than_requests_in_flight(self):
+        handshake = struct.pack(">iiqiqi16s", 44, 0, 0, 10000, 0, 16, b"")
+        addresses = viv("status", "--json")["connectString"].split(",")
+        for address in addresses * 40:
+            with socket.create_connection(address.rsplit(":", 1), timeout=60) as connection:
+                connection.sendall(handshake)
+                self.assertTrue(connection.recv(100))
+        self.assertGreater(len(viv("sessions", "--json")["sessions"]), 100)
+
+        viv("expire", "all")
+        self.assertEqual(viv("sessions", "--json")["sessions"], [])
 
 
 class Java(FaultCases, unittest.TestCase):

@@ -1,5 +1,6 @@
 #include "viv/ensemble/ensemble_faults.h"
 
+#include "viv/common/terminal_progress.h"
 #include "viv/ensemble/ensemble_trace.h"
 #include "viv/ensemble/fault_targets.h"
 #include "viv/ensemble/fault_text.h"
@@ -11,6 +12,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <atomic>
+#include <deque>
+#include <future>
 
 namespace zk::viv {
 
@@ -64,29 +68,59 @@ int printActiveFaults(const FaultArguments& arguments, ensemble::Ensemble& lab) 
     return 0;
 }
 
+// Injects the fault into each session, and returns the errors. An expiry waits for a commit, so several
+// requests are in flight at a time.
+std::map<SessionId, Sentence> injectIntoSessions(ensemble::Fault fault,
+                                                 const std::vector<SessionId>& sessions,
+                                                 ensemble::FaultInjector& injector) {
+    constexpr std::size_t kMaxInFlight = 100;
+    std::atomic<std::size_t> finished = 0;
+    const auto progress = progressOnTerminal(
+        [&] { return fmt::format("Sessions processed: {} of {}", finished.load(), sessions.size()); });
+
+    std::map<SessionId, Sentence> errors;
+    std::deque<std::future<Sentence>> inFlight;
+    for (; finished < sessions.size(); ++finished) {
+        while (inFlight.size() < std::min(kMaxInFlight, sessions.size() - finished)) {
+            const auto result = std::make_shared<std::promise<Sentence>>();
+            fault.subject = sessions[finished + inFlight.size()];
+            inFlight.push_back(result->get_future());
+            injector.inject(fault, [result](Sentence problem) { result->set_value(std::move(problem)); });
+        }
+
+        if (Sentence problem = inFlight.front().get()) errors[sessions[finished]] = std::move(problem);
+        inFlight.pop_front();
+    }
+    return errors;
+}
+
+// Removes the errors of the sessions that no longer exist.
+void ignoreEndedSessions(std::map<SessionId, Sentence>& errors, ensemble::Ensemble& lab) {
+    const auto sessions = fetchSessions(lab);
+    if (!sessions) return;
+
+    std::erase_if(errors, [&](const auto& error) {
+        return !std::ranges::binary_search(*sessions, error.first, {}, &ensemble::LabSession::id);
+    });
+}
+
 int injectFault(const ensemble::FaultType& type, const FaultArguments& arguments, ensemble::Ensemble& lab) {
     ensemble::Fault fault{.kind = type.kind,
                           .delay = std::chrono::milliseconds(arguments.delayMs),
                           .jitter = std::chrono::milliseconds(arguments.jitterMs),
                           .on = !arguments.off};
-    const auto inject = [&](const auto& done) { lab.faultInjector()->inject(fault, done); };
     if (type.target != ensemble::FaultTarget::Session) {
         fault.subject = arguments.serverIds.front();
         if (type.target == ensemble::FaultTarget::Link) fault.receiver = arguments.serverIds.back();
-        return waitFor(inject);
+        return waitFor([&](const auto& done) { lab.faultInjector()->inject(fault, done); });
     }
 
-    const auto hasEnded = [&](SessionId session) {
-        const auto sessions = fetchSessions(lab);
-        return sessions && std::ranges::count(*sessions, session, &ensemble::LabSession::id) == 0;
-    };
+    auto errors = injectIntoSessions(fault, arguments.sessionIds, *lab.faultInjector());
+    if (!errors.empty() && arguments.session == "all") ignoreEndedSessions(errors, lab);
+
     int status = 0;
-    for (const SessionId session : arguments.sessionIds) {
-        fault.subject = session;
-        const auto injected = local::askAndWait(inject);
-        if (!injected && !(arguments.session == "all" && hasEnded(session)))
-            status = fail(injected.error().message());
-    }
+    for (const auto& [session, problem] : errors)
+        status = fail(problem.english());
     return status;
 }
 

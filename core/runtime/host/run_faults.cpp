@@ -32,9 +32,12 @@ ensemble::ServerSessions Run::listSessions(const ensemble::SessionQuery& query) 
     list.epoch = node_->epoch();
     list.zxid = node_->lastZxid();
     const tree::DataTree& tree = node_->tree();
-    for (const auto& [session, timeoutMs] : tree.sessions())
-        if (wanted.empty() || wanted.contains(session))
-            list.sessions.push_back({session, timeoutMs, std::ssize(tree.ephemerals(session))});
+    const auto add = [&](const auto& session) {
+        list.sessions.push_back({session.first, session.second, std::ssize(tree.ephemerals(session.first))});
+    };
+    if (wanted.empty()) std::ranges::for_each(tree.sessions(), add);
+    for (const SessionId session : wanted)
+        if (const auto found = tree.sessions().find(session); found != tree.sessions().end()) add(*found);
     list.connections = clients_->connectionsOf(wanted, query.requestsAfter.has_value());
     return list;
 }
