@@ -1,6 +1,7 @@
 #include "shell/consent.h"
 
 #include "base/bytes.h"
+#include "formats/znode_text.h"
 #include "plan/access.h"
 #include "plan/replica_loss.h"
 #include "shell/decoding.h"
@@ -25,20 +26,27 @@ void refuse(Task task, const Objection& objection, const Sentence& message) {
     task.fail("Refused", message);
 }
 
+// A short text needs no decoder, so checking it takes less time than passing it to another thread.
+bool isQuickToCheck(const Buffer& value) {
+    constexpr std::size_t kShortTextBytes = 1024;
+    return !value || (value->size() <= kShortTextBytes && formats::isPlainText(*value));
+}
+
 void checkAgainst(const Task& task, const std::shared_ptr<const Buffer>& before, const Buffer& value,
                   const std::function<void()>& write) {
     // The name of a sequential znode ends with its number, so it has no extension.
     const bool isSequential = task.command.spec->verb == Verb::Create && task.command.has("s");
-    offload(
-        task,
-        [path = task.path + (isSequential ? "0000000000" : ""), before, value,
-         decode = contentDecoder(task.environment)] {
-            return values::checkValue(path, before.get(), value, decode);
-        },
-        [task, write](const Sentence& problem) {
-            if (scheduling::isStopped(task.stopped)) return task.finish(interrupted(task.json));
-            requireConsent(task, {problem ? Core::tr("%1: %2", task.path, problem) : Sentence()}, write);
-        });
+    auto check = [path = task.path + (isSequential ? "0000000000" : ""), before, value,
+                  decode = contentDecoder(task.environment)] {
+        return values::checkValue(path, before.get(), value, decode);
+    };
+    auto decide = [task, write](const Sentence& problem) {
+        if (scheduling::isStopped(task.stopped)) return task.finish(interrupted(task.json));
+        requireConsent(task, {problem ? Core::tr("%1: %2", task.path, problem) : Sentence()}, write);
+    };
+
+    if (isQuickToCheck(value) && (!before || isQuickToCheck(*before))) return decide(check());
+    offload(task, std::move(check), std::move(decide));
 }
 
 void checkValidity(const Task& task, const Buffer& value, const std::function<void()>& write) {
