@@ -2,6 +2,7 @@
 
 #include "base/parse.h"
 #include "host/host_signals.h"
+#include "viv/common/terminal_progress.h"
 
 #include <cerrno>
 #include <csignal>
@@ -97,6 +98,7 @@ Result<BackgroundProcess> runInBackground(const std::function<int(const Report&)
         ::_exit(status);
     }
     ::close(ends[1]);
+    const auto progress = elapsedTimeOnTerminal("Starting"); // Its thread must not exist during fork().
     const std::string report = readWhole(ends[0]);
     ::close(ends[0]);
     if (report.starts_with('+')) return BackgroundProcess{static_cast<long>(child), report.substr(1)};

@@ -3,6 +3,7 @@
 #include "viv/commands.h"
 
 #include "viv/common/terminal.h"
+#include "viv/common/terminal_progress.h"
 #include "viv/ensemble/ensemble_clients.h"
 #include "viv/ensemble/ensemble_faults.h"
 #include "viv/ensemble/ensemble_files.h"
@@ -117,10 +118,13 @@ int act(const EnsembleArguments& arguments, ensemble::Verb verb) {
     const auto only = arguments.server == "all" ? std::nullopt : std::optional<Sid>(arguments.operand);
     if (startsServer(verb)) printConfigWarnings(arguments.lab.directory, only);
 
+    auto progress = elapsedTimeOnTerminal("Waiting for the servers");
     auto result = local::askAndWait([&](const auto& done) {
         only ? (*attached)->act(verb, *only, done) : (*attached)->actOnAll(verb, done);
     });
     if (result && arguments.wait) result = awaitServing(**attached, kServingTimeout, only);
+    progress.reset();
+
     if (startsServer(verb))
         std::ranges::for_each(ensemble::configurationWarnings((*attached)->view()), printWarning);
     return result ? 0 : fail(result.error().message());
@@ -137,6 +141,8 @@ changeLab(const EnsembleArguments& arguments,
     lab.attachOnly = running.has_value(); // The lab may be in memory.
     if (!lab.attachOnly && !local::hasLabFiles(lab.directory)) return local::notRunningError(lab.directory);
     printConfigWarnings(lab.directory);
+
+    const auto progress = elapsedTimeOnTerminal("Changing the lab");
     const auto opened = local::openLab(lab);
     if (!opened) return opened.error();
     if (const auto changed = local::askAndWait([&](const auto& done) { change(*opened->ensemble, done); });

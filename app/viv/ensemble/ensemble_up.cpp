@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "viv/commands.h"
 #include "viv/common/background.h"
+#include "viv/common/terminal_progress.h"
 #include "viv/ensemble/command_lab.h"
 #include "viv/ensemble/ensemble_clients.h"
 #include "viv/ensemble/ensemble_text.h"
@@ -385,9 +386,12 @@ int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
     const auto process = startInBackground(arguments);
     if (!process) return failToStart(arguments, process.error().message());
     if (!arguments.json) std::cout << "Started as process " << process->id << "\n" << std::flush;
-    if (const auto attached = local::attachLab(arguments.lab.directory))
-        if (const auto ready = awaitQuorum(**attached, kDetachTimeout); !ready)
-            return fail(ready.error().message());
+    if (const auto attached = local::attachLab(arguments.lab.directory)) {
+        auto progress = elapsedTimeOnTerminal("Waiting for a quorum");
+        const auto ready = awaitQuorum(**attached, kDetachTimeout);
+        progress.reset();
+        if (!ready) return fail(ready.error().message());
+    }
     return printLabStatus(arguments, true);
 }
 
