@@ -11261,8 +11261,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 断开了与 %2 的连接，因为其请求超过了 jute.maxbuffer</translation>
     </message>
     <message>
-        <source>Make the client send smaller values or fewer operations at once. Otherwise add -Djute.maxbuffer=BYTES to the JVM options of all servers and Java clients. Apache ZooKeeper ignores this setting in zoo.cfg.</source>
-        <translation>请让客户端发送较小的值，或减少单次发送的操作数。否则，请在所有服务器和 Java 客户端的 JVM 选项中添加 -Djute.maxbuffer=BYTES。Apache ZooKeeper 会忽略 zoo.cfg 中的这一项。</translation>
+        <source>Make the client send smaller values or fewer operations at once. Otherwise raise jute.maxbuffer on all servers and Java clients. Vivarium reads it from zoo.cfg or the lab&apos;s settings, but Apache ZooKeeper and Java clients need the JVM option -Djute.maxbuffer=BYTES.</source>
+        <translation>请让客户端发送较小的值，或减少单次发送的操作数。否则，请在所有服务器和 Java 客户端上调大 jute.maxbuffer。Vivarium 从 zoo.cfg 或实验集群的设置中读取该项，而 Apache ZooKeeper 和 Java 客户端需要使用 JVM 选项 -Djute.maxbuffer=BYTES。</translation>
     </message>
     <message>
         <source>%1 refused connections from %2, which had reached maxClientCnxns</source>
@@ -11485,28 +11485,28 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>没有找到服务器的日志。</translation>
     </message>
     <message>
-        <source>Delete the children that are no longer needed, or spread them over several parents. Otherwise raise the JVM option -Djute.maxbuffer on every server and client. Clients that list too many children lose their connection.</source>
-        <translation>请删除不再需要的子节点，或把它们分散到多个父节点下；否则请在所有服务器和客户端上调大 JVM 选项 -Djute.maxbuffer。客户端列出过多子节点时会断开连接。</translation>
+        <source>Delete the children that are no longer needed, or spread them over several parents. Otherwise raise jute.maxbuffer on every server and client (in zoo.cfg for Vivarium, and with the JVM option -Djute.maxbuffer for Apache ZooKeeper and Java clients). Clients that list too many children lose their connection.</source>
+        <translation>请删除不再需要的子节点，或把它们分散到多个父节点下；否则请在所有服务器和客户端上调大 jute.maxbuffer（Vivarium 在 zoo.cfg 中设置，Apache ZooKeeper 和 Java 客户端使用 JVM 选项 -Djute.maxbuffer）。客户端列出过多子节点时会断开连接。</translation>
     </message>
     <message>
-        <source>Compress or split the value, or store it elsewhere. Otherwise raise the JVM option -Djute.maxbuffer on every server and client. Clients that exceed the limit lose their connection.</source>
-        <translation>请压缩或拆分这个值，或把它存到别处；否则请在所有服务器和客户端上调大 JVM 选项 -Djute.maxbuffer。超过上限的客户端会断开连接。</translation>
+        <source>Compress or split the value, or store it elsewhere. Otherwise raise jute.maxbuffer on every server and client (in zoo.cfg for Vivarium, and with the JVM option -Djute.maxbuffer for Apache ZooKeeper and Java clients). Clients that exceed the limit lose their connection.</source>
+        <translation>请压缩或拆分这个值，或把它存到别处；否则请在所有服务器和客户端上调大 jute.maxbuffer（Vivarium 在 zoo.cfg 中设置，Apache ZooKeeper 和 Java 客户端使用 JVM 选项 -Djute.maxbuffer）。超过上限的客户端会断开连接。</translation>
     </message>
     <message>
         <source>Start all servers with the JVM option -Djute.maxbuffer=%1 or more, or repair the directory into a copy.</source>
         <translation>请使用 JVM 选项 -Djute.maxbuffer=%1（或更大的值）启动所有服务器，或将目录修复到副本。</translation>
     </message>
     <message>
-        <source>Make the value smaller, or raise the JVM option -Djute.maxbuffer on all servers and clients. If it is already higher, run the check with that limit.</source>
-        <translation>请减小该值，或在所有服务器和客户端上调高 JVM 选项 -Djute.maxbuffer。如果已经调高，请使用该限制进行检查。</translation>
+        <source>Make the value smaller, or raise jute.maxbuffer on every server and client (in zoo.cfg for Vivarium, and with the JVM option -Djute.maxbuffer for Apache ZooKeeper and Java clients). If it is already higher, run the check with that limit.</source>
+        <translation>请减小该值，或在所有服务器和客户端上调高 jute.maxbuffer（Vivarium 在 zoo.cfg 中设置，Apache ZooKeeper 和 Java 客户端使用 JVM 选项 -Djute.maxbuffer）。如果已经调高，请使用该限制进行检查。</translation>
     </message>
     <message>
-        <source>To keep oversized values, repair with a higher jute.maxbuffer, and start the servers with the same -Djute.maxbuffer. Otherwise the copy differs from the other members at the same zxid, so it must replace the data of all members.</source>
-        <translation>如需保留超大的值，请使用更高的 jute.maxbuffer 进行修复，并用相同的 -Djute.maxbuffer 启动服务器。否则副本与其他成员在同一 zxid 上的数据不同，因此必须用它替换所有成员的数据。</translation>
+        <source>To keep oversized values, repair with a higher jute.maxbuffer, and start the servers with the same limit. Otherwise the copy differs from the other members at the same zxid, so it must replace the data of all members.</source>
+        <translation>如需保留超大的值，请使用更高的 jute.maxbuffer 进行修复，并用相同的上限启动服务器。否则副本与其他成员在同一 zxid 上的数据不同，因此必须用它替换所有成员的数据。</translation>
     </message>
     <message>
-        <source>the value has %1 {byte|bytes}, which is too large for ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise the JVM option -Djute.maxbuffer on every server.</source>
-        <translation>该值有 %1 字节，超出了 ZooKeeper 默认的 1 MB 请求上限。请使用较小的值，或在每台服务器上调高 JVM 选项 -Djute.maxbuffer。</translation>
+        <source>the value has %1 {byte|bytes}, which is too large for ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server: in zoo.cfg or the lab&apos;s settings for Vivarium, or with the JVM option -Djute.maxbuffer for Apache ZooKeeper.</source>
+        <translation>该值有 %1 字节，超出了 ZooKeeper 默认的 1 MB 请求上限。请使用较小的值，或在每台服务器上调高 jute.maxbuffer：Vivarium 在 zoo.cfg 或实验集群的设置中修改，Apache ZooKeeper 使用 JVM 选项 -Djute.maxbuffer。</translation>
     </message>
     <message>
         <source>The number of voters is unknown, so only the listed servers were checked.</source>
@@ -13159,8 +13159,8 @@ Nothing was changed. To proceed anyway, add --%2.</source>
         <translation>请查看 Leader 在这一时刻的日志。如果每次都在 initLimit 乘以 tickTime 的时间后失败，请检查两台服务器之间的网络（包括大数据包能否通过）和它们的磁盘。只有传输缓慢但仍在推进时，调大 initLimit 才有用。</translation>
     </message>
     <message>
-        <source>Add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with the same value above the logged length, and restart them. Apache ZooKeeper ignores this setting in zoo.cfg. If the server failed while loading its data, first run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. Otherwise a length of hundreds of megabytes means that another program connected to the quorum port. The log does not show what the record contains. It can be a large value or multi, or the end of a session with thousands of ephemeral znodes, which recurs whenever such a session ends.</source>
-        <translation>请在所有服务器的 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES，取值须相同且大于日志中的长度，然后重启它们。Apache ZooKeeper 会忽略 zoo.cfg 中的这项设置。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。日志无法说明该记录的内容。它可能是很大的值或 multi，也可能是某个拥有数千个临时节点的会话的结束；若是后者，每当这类会话结束，问题都会重现。</translation>
+        <source>Set jute.maxbuffer on all servers to the same value above the logged length, and restart them. Vivarium reads it from zoo.cfg, but Apache ZooKeeper needs -Djute.maxbuffer=BYTES in SERVER_JVMFLAGS. If the server failed while loading its data, first run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. Otherwise a length of hundreds of megabytes means that another program connected to the quorum port. The log does not show what the record contains. It can be a large value or multi, or the end of a session with thousands of ephemeral znodes, which recurs whenever such a session ends.</source>
+        <translation>请在所有服务器上设置 jute.maxbuffer，取值须相同且大于日志中的长度，然后重启它们。Vivarium 从 zoo.cfg 中读取该项，而 Apache ZooKeeper 需要在 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。日志无法说明该记录的内容。它可能是很大的值或 multi，也可能是某个拥有数千个临时节点的会话的结束；若是后者，每当这类会话结束，问题都会重现。</translation>
     </message>
     <message>
         <source>%1 expired %2 sessions at %3</source>
