@@ -63,7 +63,7 @@ void ChildrenModel::clear(const QString& reason) {
     listed_.reset();
     ++arrangements_;
     unread_ = 0;
-    isArranging_ = unsorted_ = false;
+    isArranging_ = unsorted_ = hasChangedKeys_ = false;
     endResetModel();
     Q_EMIT emptied(reason);
     Q_EMIT statusChanged();
@@ -107,7 +107,7 @@ void ChildrenModel::arrange() {
         for (const Child& child : byName_)
             keys.push_back(sortKeyOf(*child));
 
-    unsorted_ = false;
+    unsorted_ = hasChangedKeys_ = false;
     isArranging_ = true;
     Q_EMIT statusChanged();
 
@@ -191,10 +191,11 @@ std::optional<zk::client::Data> ChildrenModel::dataAt(int row) const {
 
 QVariant ChildrenModel::nameData(int row, int role) const {
     const std::string& stored = rows_[std::size_t(row)]->name;
+    if (role == kCopyRole) return fromUtf8(stored);
+
     const QString name = displayedName(stored, decodesNames_());
     const bool isDraft = drafts_.contains(pathAt(row));
     switch (role) {
-    case kCopyRole: return fromUtf8(stored);
     case kZnodeNameRole: return name;
     case Qt::DisplayRole: return isDraft ? QStringLiteral("● ") + name : name;
     case Qt::ToolTipRole:
@@ -390,12 +391,21 @@ void ChildrenModel::continueSort() {
         readForSort(std::move(batch), kReadBytes);
     else if (unsorted_)
         arrange();
+    else
+        sortChangedRows();
     Q_EMIT statusChanged();
+}
+
+// Sorting brings other rows into view, which may have changed too. It is limited to once per poll, because it
+// would never end while clients keep changing the children.
+void ChildrenModel::sortChangedRows() {
+    if (hasChangedKeys_ && visibleReads_ == 0 && std::exchange(sortedAtPoll_, polls_) != polls_) arrange();
 }
 
 // Reads each child, and then calls sortReadEnded() for it. stop() cancels the reads.
 void ChildrenModel::readForSort(ChildRows children, std::int32_t maxValueBytes) {
     sortReads_ = int(children.size());
+    unsorted_ = true;
     std::vector<std::string> paths;
     for (const Child& child : children)
         paths.push_back(zk::tree::join(path_, child->name));
@@ -478,7 +488,7 @@ void ChildrenModel::takeStat(ChildRow& child, const zk::Result<std::optional<zk:
     const zk::jute::Stat old = child.stat.value_or(zk::jute::Stat());
     child.stat = found ? *found : std::nullopt;
     const zk::jute::Stat now = child.stat.value_or(zk::jute::Stat());
-    unsorted_ = unsorted_ || now.mzxid != old.mzxid;
+    hasChangedKeys_ = hasChangedKeys_ || now.mzxid != old.mzxid;
 
     if (!found) return takeError(child, found.error());
     if (!child.stat) return child.setNote(tr("(deleted)"));
@@ -526,7 +536,7 @@ void ChildrenModel::takeValue(const Child& child, const zk::Result<zk::client::D
                                       : tr("(null, %Ln children)", nullptr, count);
 
         keepData(*child, value);
-        unsorted_ = unsorted_ || sortKeyOf(*child) != old;
+        hasChangedKeys_ = hasChangedKeys_ || sortKeyOf(*child) != old;
         if (child->hasSecret && !revealed_) Q_EMIT secretMasked();
         done();
     };

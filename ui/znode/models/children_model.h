@@ -105,6 +105,7 @@ class ChildrenModel : public TableModel {
     void endListing(const std::optional<zk::Error>& error = {});
     void readVisibleRows();
     void continueSort();
+    void sortChangedRows();
     void readForSort(ChildRows children, std::int32_t maxValueBytes);
     void takeForSort(const Child& child, const zk::Result<zk::client::Data>& znode,
                      std::int32_t maxValueBytes);
@@ -139,6 +140,8 @@ class ChildrenModel : public TableModel {
     int unread_ = 0;       // Like sortReads_, but includes the rows whose reads have failed.
     int arrangements_ = 0; // Counts the calls of arrange(), so that an outdated result is ignored.
     bool unsorted_ = false, isArranging_ = false;
+    bool hasChangedKeys_ = false; // True if a row has changed since the rows were sorted.
+    int sortedAtPoll_ = -1;       // The poll during which such rows were last sorted.
 
     int polls_ = 0, visibleReads_ = 0, firstVisible_ = 0, visibleCount_ = 0;
     std::size_t keptBytes_ = 0; // The size of the values that were read since values were last dropped.

@@ -84,5 +84,46 @@ TEST(ChildrenRows, AreSortedByValuesOfAnySize) {
         EXPECT_EQ(rows.rowOf("/app/" + std::to_string(number)), kCount - number);
 }
 
+// Each visible row moves to the end when it is read, and another changed row takes its place.
+TEST(ChildrenRows, AreSortedOncePerPollIfAllOfThemHaveChanged) {
+    constexpr int kCount = 200, kVisible = 10;
+    const auto pathOf = [](int number) { return "/app/" + std::to_string(number); };
+    FakeDialer dialer;
+    dialer.inZooKeeper([&](FakeZooKeeper& keeper) {
+        for (int number = -1; number < kCount; ++number) {
+            std::string path = number < 0 ? "/app" : pathOf(number);
+            keeper.create(path, "", zk::jute::CreateMode::Persistent, 7, nullptr);
+        }
+    });
+
+    Session session(dialer, {});
+    ChildrenModel rows;
+    rows.setLiveCondition([] { return false; });
+    rows.open(&session, "/app");
+    rows.sort(ChildrenModel::Modified, Qt::AscendingOrder);
+    rows.reload();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return rows.rowCount() > 0 && !rows.isSorting(); }, kPatienceMs));
+
+    dialer.inZooKeeper([&](FakeZooKeeper& keeper) {
+        for (int number = 0; number < kCount; ++number)
+            keeper.find(pathOf(number))->stat.mzxid.value += kCount;
+    });
+    QObject::connect(
+        &rows, &ChildrenModel::layoutChanged, &rows, [&] { rows.setVisibleRows(0, kVisible); },
+        Qt::QueuedConnection);
+    rows.setVisibleRows(0, kVisible);
+
+    const auto hasSettled = [&] {
+        for (int row = 0; row < kVisible; ++row)
+            if (!rows.dataAt(row)) return false;
+        return rows.rowOf(pathOf(0)) > 0 && !rows.isSorting();
+    };
+    ASSERT_TRUE(QTest::qWaitFor(hasSettled, kPatienceMs));
+    EXPECT_EQ(rows.pathAt(0), pathOf(kVisible));
+
+    rows.poll();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return rows.pathAt(0) == pathOf(2 * kVisible); }, kPatienceMs));
+}
+
 } // namespace
 } // namespace viv::test
