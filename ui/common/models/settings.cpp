@@ -1,5 +1,6 @@
 #include "ui/common/models/settings.h"
 
+#include "base/text_file.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/desktop.h"
 #include "ui/common/models/settings_file.h"
@@ -80,8 +81,10 @@ Settings::~Settings() = default;
 
 // Returns an empty array if the file cannot be read.
 static QByteArray settingsBytesAt(const QString& path) {
-    QFile file(path);
-    return QFileInfo(file).isFile() && file.open(QIODevice::ReadOnly) ? file.read(std::min(file.size(), qint64(kSettingsFileLimit))) : QByteArray();
+    if (!QFileInfo(path).isFile()) return {}; // A pipe could be read only once.
+
+    const auto bytes = zk::readBytes(path.toStdString(), kSettingsFileLimit);
+    return bytes ? QByteArray::fromStdString(*bytes) : QByteArray();
 }
 
 void Settings::trustFile() {
@@ -92,6 +95,7 @@ void Settings::reload() {
     if (copy_) return;
 
     if (const QByteArray bytes = settingsBytesAt(path_); bytes.isEmpty() || bytes != trusted_) {
+        hasForeignChange_ = true;
         const SettingsFile found = readSettingsFile(path_);
         if (found.problem || (found.isConverted && !writeSettingsFile(path_, found.text)))
             return useCopyOf(found);
@@ -149,6 +153,7 @@ void Settings::write(Choice choice, const QVariant& value) {
 }
 
 void Settings::listen() {
+    hasForeignChange_ = false;
     for (const ChoiceRule& rule : rules())
         known_.push_back(value(rule.choice));
     settled_.setSingleShot(true);
@@ -161,6 +166,8 @@ void Settings::listen() {
 void Settings::readAgain() {
     if (!watcher_.files().contains(path_)) watcher_.addPath(path_); // it was replaced by another file
     reload();
+    if (!std::exchange(hasForeignChange_, false) && !copy_) return;
+
     for (const ChoiceRule& rule : rules()) {
         const QVariant now = value(rule.choice);
         if (std::exchange(known_[std::size_t(rule.choice)], now) != now) Q_EMIT changed(rule.choice);

@@ -114,6 +114,7 @@ class Settings : public QObject {
     std::optional<QTemporaryDir> copy_; // Holds the copy of a file that must not be overwritten.
     std::optional<QSettings> file_;     // It always has a value after construction.
     QByteArray trusted_;                // The latest contents of the file that are known to need no conversion.
+    bool hasForeignChange_ = false;     // True if reload() has found a change that is not reported yet.
     std::vector<QVariant> known_; // what each choice was when it was last told
     QFileSystemWatcher watcher_;
     QTimer settled_; // a file is replaced in several steps

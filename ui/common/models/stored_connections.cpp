@@ -43,6 +43,14 @@ Connection readOneConnection(const QSettings& settings) {
     return connection;
 }
 
+// Returns true if readOneConnection() gives the field this value anyway. Every change of a setting rewrites
+// the whole file, so such fields are not stored.
+bool isImplied(const ConnectionField& field, const ConnectionField& initial) {
+    constexpr std::string_view kDerivedKeys[] = {"kind", "readOnly", "tls", "tunnel", "sasl"};
+    return std::ranges::count(kDerivedKeys, std::string_view(field.key)) == 0 &&
+           field.value() == initial.value();
+}
+
 // The ID defaults to the name, which gives the same result in every console. An entry that was copied in the
 // file gets an ID of its own.
 void completeIds(std::vector<Connection>& connections) {
@@ -87,11 +95,14 @@ void writeConnections(QSettings& settings, const std::vector<Connection>& connec
     settings.remove(kConnectionsGroup);
     settings.beginWriteArray(kConnectionsGroup, int(connections.size()));
 
-    int index = 0;
-    for (Connection connection : connections) {
-        settings.setArrayIndex(index++);
-        for (const ConnectionField& field : fieldsOf(connection))
-            settings.setValue(QLatin1String(field.key), field.value());
+    Connection initial, connection;
+    const std::vector<ConnectionField> defaults = fieldsOf(initial), fields = fieldsOf(connection);
+    for (std::size_t index = 0; index < connections.size(); ++index) {
+        settings.setArrayIndex(int(index));
+        connection = connections[index];
+        for (std::size_t at = 0; at < fields.size(); ++at)
+            if (!isImplied(fields[at], defaults[at]))
+                settings.setValue(QLatin1String(fields[at].key), fields[at].value());
     }
     settings.endArray();
 }

@@ -62,6 +62,16 @@ TEST_F(SettingsTest, WhatAnotherWindowChoosesHoldsHereToo) {
     EXPECT_EQ(settings.value(Choice::Theme), QStringLiteral("dark"));
 }
 
+TEST_F(SettingsTest, AnotherWindowsChangeIsReportedAlthoughThisWindowWritesFirst) {
+    Settings settings(file);
+    QList<Choice> changes;
+    QObject::connect(&settings, &Settings::changed, [&](Choice choice) { changes += choice; });
+
+    write("[General]\nschema=6\n\n[choices]\ntheme=contrast\n");
+    settings.set(Choice::LargeValue, 64);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return changes.contains(Choice::Theme); }, test::kPatienceMs));
+}
+
 TEST_F(SettingsTest, TheFileIsItsUsersAlone) {
     const QString within = folder.filePath(QStringLiteral("new/vivarium.ini"));
     Settings settings(within);
