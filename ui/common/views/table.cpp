@@ -1,6 +1,7 @@
 #include "ui/common/views/table.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/models/copied_table.h"
 #include "ui/common/models/name_display.h"
 #include "ui/common/models/table_model.h"
 #include "ui/common/views/command.h"
@@ -23,19 +24,6 @@
 
 namespace viv {
 namespace {
-
-// Returns the cell's text for the clipboard, or nothing if the model has only a preview of it.
-std::optional<QString> copiedTextOf(const QModelIndex& cell) {
-    const QVariant whole = cell.data(kCopyRole);
-    if (whole.typeId() == QMetaType::Bool) return {};
-    return (whole.isValid() ? whole : cell.data()).toString();
-}
-
-QString quotedCell(QString text) {
-    const bool isAmbiguous =
-        text.startsWith(u'"') || text.contains(u'\t') || text.contains(u'\n') || text.contains(u'\r');
-    return isAmbiguous ? u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"' : text;
-}
 
 // Shortens the cell's text to `width` pixels.
 QString elidedCellText(const QModelIndex& cell, const QFontMetrics& metrics, Qt::TextElideMode mode,
@@ -259,7 +247,7 @@ std::vector<int> Table::selectedRowNumbers() const {
     for (const QItemSelectionRange& range : selectionModel()->selection())
         for (int row = range.top(); row <= range.bottom(); ++row)
             rows.push_back(row);
-    std::ranges::sort(rows);
+    if (!std::ranges::is_sorted(rows)) std::ranges::sort(rows);
     rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
     return rows;
 }
@@ -267,18 +255,12 @@ std::vector<int> Table::selectedRowNumbers() const {
 QString Table::selectedText() const {
     std::vector<int> rows = selectedRowNumbers();
     if (rows.empty() && currentIndex().isValid()) rows.push_back(currentIndex().row());
+    if (rows.empty()) return {};
 
-    const QModelIndex parent = currentIndex().parent();
-    const QString notLoaded = tr("(not loaded)");
-    QStringList lines;
-    for (const int row : rows) {
-        QStringList cells;
-        for (int column = 0; column < model()->columnCount(); ++column)
-            if (!isColumnHidden(column))
-                cells += quotedCell(copiedTextOf(model()->index(row, column, parent)).value_or(notLoaded));
-        lines += cells.join(QLatin1Char('\t'));
-    }
-    return lines.join(QLatin1Char('\n'));
+    std::vector<int> columns;
+    for (int column = 0; column < model()->columnCount(); ++column)
+        if (!isColumnHidden(column)) columns.push_back(column);
+    return copiedTextOf(*model(), currentIndex().parent(), rows, columns, tr("(not loaded)"));
 }
 
 void Table::copyRows() {
