@@ -37,7 +37,7 @@ void MoveReview::describeCopy() {
 }
 
 QString MoveReview::destinationProblem(const std::vector<std::string>& roots) const {
-    const PathSet sources(sourceRoots().begin(), sourceRoots().end());
+    const PathSet sources = possibleAncestorsOf(roots, sourceRoots());
     const auto isInSource = [&sources](const std::string& root) { return containsAncestor(sources, root); };
     if (origin() == session() && std::ranges::any_of(roots, isInSource))
         return Review::tr("A znode cannot be moved into its own subtree.");

@@ -289,7 +289,8 @@ Review::Undoability Review::undoability() const {
 }
 
 std::size_t Review::displacedChanges() const {
-    const bool isRecorded = undoability() == Undoability::Complete || undoability() == Undoability::Partial;
+    const Undoability extent = undoability();
+    const bool isRecorded = extent == Undoability::Complete || extent == Undoability::Partial;
     if (!session_ || !isRecorded || plan().isUndo) return 0;
     return Journal::of(*session_).displacedBy(plan().summary.undoBytes);
 }
@@ -304,7 +305,7 @@ QString Review::script() const {
     const bool isWhole =
         plan().summary.applied() == model_->totals().selectable &&
         std::ranges::count(plan().rows, plan::Caution::StricterAcl, &plan::Row::caution) == 0;
-    return isWhole && !request_.wholeScript.isEmpty() ? request_.wholeScript : planScript(plan());
+    return isWhole && request_.wholeScript ? request_.wholeScript(request_.roots) : planScript(plan());
 }
 
 void Review::apply() {

@@ -52,7 +52,8 @@ struct ReviewRequest {
     PlanRun::Recorder record = {};
     std::optional<Operation> operation = {};
 
-    QString wholeScript = {};     // If set, this is the script while all rows are selected.
+    // If set, this returns the script for the roots while all rows are selected.
+    std::function<QString(const std::vector<std::string>& roots)> wholeScript = {};
     QString completionLabel = {}; // If set, a plan without actions is applied by a button with this text.
     bool checksValues = false;    // If true, the syntax of the written values is checked.
     bool isSimple = false;        // True if the plan will probably have one row.

@@ -10,7 +10,7 @@ namespace viv {
 
 ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan::Expectations& expected) {
     ReviewRequest request{Review::Kind::Delete, Review::tr("Delete %1"), withoutDescendants(paths)};
-    request.wholeScript = deletionScript(request.roots);
+    request.wholeScript = deletionScript;
     request.produce = [roots = request.roots, expected](auto& client, auto options, auto done) {
         plan::planDeletion(client, roots, std::move(options), std::move(done), expected);
     };
@@ -20,7 +20,7 @@ ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan:
 ReviewRequest recursiveAclRequest(const std::string& path, const plan::Acl& acl) {
     ReviewRequest request{Review::Kind::SetAcl, Review::tr("Set the ACL of %1 and its descendants"), {path}};
     request.notes += Review::tr("New ACL: %1.").arg(aclText(acl));
-    request.wholeScript = aclScript(request.roots, acl);
+    request.wholeScript = [acl](const auto& roots) { return aclScript(roots, acl); };
     request.adjust = plan::deselectStricterAcls;
     request.produce = [path, acl](auto& client, auto options, auto done) {
         options.predictsLockout = true;

@@ -17,6 +17,16 @@ static bool seemsToHaveSecret(const plan::Wanted& znode) {
     return zk::summary::isWholeValueSecret(znode.path, bytes) || zk::summary::withoutSecrets(bytes) != bytes;
 }
 
+PathSet possibleAncestorsOf(const std::vector<std::string>& paths,
+                            const std::vector<std::string>& candidates) {
+    const std::string common = commonParent(paths);
+    PathSet found;
+    for (const std::string& each : candidates)
+        if (zk::tree::isAtOrBelow(each, common) || zk::tree::isAtOrBelow(common, each))
+            found.insert(found.end(), each);
+    return found;
+}
+
 std::vector<Review::Option> SourceReview::options() {
     // Without this option, a source that another client keeps modifying could never be copied.
     std::vector<Option> all = Review::options();
@@ -111,8 +121,13 @@ CopyReview::CopyReview(Session& from, Session& to, const std::map<std::string, s
         sourceRoots_.push_back(entry.first);
     sourceRoots_ = withoutDescendants(std::move(sourceRoots_));
 
-    for (const std::string& root : sourceRoots_)
-        editRequest().roots.push_back(targets.at(root));
+    // Both lists are sorted.
+    auto root = sourceRoots_.begin();
+    for (const auto& [source, target] : targets) {
+        if (root == sourceRoots_.end() || *root != source) continue;
+        editRequest().roots.push_back(target);
+        ++root;
+    }
     editRequest().source = from.describe(displayedName(rootsText(sourceRoots_).toStdString()));
     if (&from != &to) connect(&from, &Session::availabilityChanged, this, &Review::changed);
 }
@@ -180,7 +195,7 @@ void CopyReview::readSource(const OnSubtreesRead& done) {
 void CopyReview::prepare(plan::WriteRequest& write) {
     write.findsExtras = true;
 
-    const PathSet targets(request().roots.begin(), request().roots.end());
+    const PathSet targets = possibleAncestorsOf(sourceRoots_, request().roots);
     for (const std::string& root : sourceRoots_)
         if (root != "/" && containsAncestor(targets, zk::tree::parentOf(root))) write.spared.insert(root);
 }

@@ -77,4 +77,9 @@ class CopyReview : public SourceReview {
     Acls acls_ = Acls::Visible;
 };
 
+// Returns a subset of `candidates` that includes each one that is among the `paths` or is an ancestor of one.
+// It is empty if the two lists are in separate subtrees. `paths` must not be empty.
+PathSet possibleAncestorsOf(const std::vector<std::string>& paths,
+                            const std::vector<std::string>& candidates);
+
 } // namespace viv

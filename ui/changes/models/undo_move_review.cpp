@@ -11,6 +11,17 @@
 
 namespace viv {
 
+UndoMoveReview::MovedRoots::MovedRoots(const zk::undo::Change& removal, const zk::undo::Change& copy) {
+    const zk::undo::MoveSources sources(removal, copy);
+    for (const std::string& root : copy.roots) {
+        std::string source = sources.sourceOf(root);
+        if (source.empty()) continue;
+
+        reverted.push_back(root);
+        restored.push_back(std::move(source));
+    }
+}
+
 UndoMoveReview::UndoMoveReview(const RecordedChange& removal, const RecordedChange& copy)
     : Review(*removal.session, undoRequest(removal.id, *removal.find())), removal_(removal), copy_(copy),
       destination_(copy.session->describe(rootsText(copy.find()->roots))) {
@@ -56,23 +67,26 @@ void UndoMoveReview::keepOnlyCopies(const PathSet& paths) {
 }
 
 void UndoMoveReview::planReversal(const PathSet& onlyCopies) {
-    if (copy_.find() == nullptr) return;
+    if (copy_.find() == nullptr || removal_.find() == nullptr) return;
 
-    const auto planned = guarded(attempt(), [this, onlyCopies](OrFailure<plan::Plan> made) {
-        if (!made) {
-            discardPlan();
-            return report(readingFailureText(made.error()), {});
-        }
-        if (adoptCountersOf(*made)) return start();
+    const auto planned = guarded(
+        attempt(), [this, onlyCopies](std::shared_ptr<const MovedRoots> roots, OrFailure<plan::Plan> made) {
+            if (!made) {
+                discardPlan();
+                return report(readingFailureText(made.error()), {});
+            }
+            if (adoptCountersOf(*made)) return start();
 
-        reversal_ = std::make_shared<plan::Plan>(std::move(*made));
-        keepOnlyCopies(onlyCopies);
-        Q_EMIT changed();
-    });
-    copy_.session->use(
-        [change = *copy_.find(), isCancelled = stopped(), planned](zk::client::Client& client) {
-            zk::undo::planReversal(client, change, {isCancelled}, planned);
+            reversal_ = std::make_shared<plan::Plan>(std::move(*made));
+            roots_ = std::move(roots);
+            keepOnlyCopies(onlyCopies);
+            Q_EMIT changed();
         });
+    copy_.session->use([removal = *removal_.find(), copy = *copy_.find(), isCancelled = stopped(),
+                        planned](zk::client::Client& client) {
+        const auto roots = std::make_shared<const MovedRoots>(removal, copy);
+        zk::undo::planReversal(client, copy, {isCancelled}, std::bind_front(planned, roots));
+    });
 }
 
 // Returns true if the source must be planned again, because the copy has handed out further sequence numbers.
@@ -198,33 +212,22 @@ void UndoMoveReview::revertCopy() {
              [this](const RunResult& result) { concludeReversal(result); });
 }
 
-void UndoMoveReview::followRoots() {
-    if (copy_.find() == nullptr || removal_.find() == nullptr) return;
-
-    const zk::undo::MoveSources sources(*removal_.find(), *copy_.find());
-    for (const std::string& root : copy_.find()->roots) {
-        std::string source = sources.sourceOf(root);
-        if (source.empty()) continue;
-
-        revertedRoots_.push_back(root);
-        restoredRoots_.push_back(std::move(source));
-    }
-    ZnodeEdits::of(*copy_.session).followMove(revertedRoots_, restoredRoots_, ZnodeEdits::of(*session()));
-}
-
 std::string UndoMoveReview::restoredPathOf(const std::string& path) const {
     const plan::Row* const row =
-        reversal_ && copy_.session == session() ? findRow(*reversal_, path) : nullptr;
+        hasRevertedCopy_ && reversal_ && copy_.session == session() ? findRow(*reversal_, path) : nullptr;
     if (row == nullptr || !row->isApplied() || row->action != plan::Action::Delete) return {};
 
-    for (std::size_t index = 0; index < revertedRoots_.size(); ++index)
-        if (zk::tree::isAtOrBelow(path, revertedRoots_[index]))
-            return restoredRoots_[index] + path.substr(revertedRoots_[index].size());
+    for (std::size_t index = 0; index < roots_->reverted.size(); ++index)
+        if (zk::tree::isAtOrBelow(path, roots_->reverted[index]))
+            return roots_->restored[index] + path.substr(roots_->reverted[index].size());
     return {};
 }
 
 void UndoMoveReview::concludeReversal(const RunResult& result) {
-    followRoots();
+    hasRevertedCopy_ = true;
+    if (session() != nullptr && copy_.session)
+        ZnodeEdits::of(*copy_.session)
+            .followMove(roots_->reverted, roots_->restored, ZnodeEdits::of(*session()));
     Q_EMIT worked();
 
     std::vector<Annotation> kept;

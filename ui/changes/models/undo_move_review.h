@@ -29,6 +29,12 @@ class UndoMoveReview : public Review {
     void conclude(const RunResult& result) override;
 
   private:
+    // Reverting the copy moves each element of `reverted` to the same element of `restored`.
+    struct MovedRoots {
+        MovedRoots(const zk::undo::Change& removal, const zk::undo::Change& copy);
+        std::vector<std::string> reverted, restored;
+    };
+
     void planReversal(const PathSet& onlyCopies);
     bool adoptCountersOf(const plan::Plan& reversal);
     void keepOnlyCopies(const PathSet& paths);
@@ -36,7 +42,6 @@ class UndoMoveReview : public Review {
     bool restoresEverything() const;
     bool revertsCopy() const;
     void revertCopy();
-    void followRoots();
     void concludeReversal(const RunResult& result);
 
     const RecordedChange removal_, copy_;
@@ -45,9 +50,8 @@ class UndoMoveReview : public Review {
     PathSet onlyCopies_;                   // These copies stay, because their sources no longer exist.
     int lastIdBeforeRun_ = 0;
     bool hasAdoptedCounters_ = false; // True if the current attempt was started for that reason.
-    // After the copy has been reverted, each of these roots has moved to the same element of
-    // `restoredRoots_`.
-    std::vector<std::string> revertedRoots_, restoredRoots_;
+    bool hasRevertedCopy_ = false;
+    std::shared_ptr<const MovedRoots> roots_; // It is set together with `reversal_`.
 };
 
 } // namespace viv

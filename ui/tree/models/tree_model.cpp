@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <unordered_set>
 
 namespace viv {
 
@@ -108,6 +109,21 @@ QModelIndex TreeModel::indexOf(const std::string& path) const {
 
 std::string TreeModel::pathOf(const QModelIndex& index) const {
     return index.isValid() ? nodeOf(index)->path() : "";
+}
+
+std::vector<std::string> TreeModel::nearestSiblingsExcept(const std::string& path,
+                                                          const std::vector<std::string>& excluded) const {
+    const QModelIndex start = indexOf(path), branch = start.parent();
+    const std::unordered_set<std::string_view> skipped(excluded.begin(), excluded.end(), excluded.size());
+
+    std::vector<std::string> siblings;
+    for (const int direction : {1, -1}) {
+        QModelIndex row = start;
+        while (row.isValid() && skipped.contains(pathOf(row)))
+            row = index(row.row() + direction, Name, branch);
+        if (row.isValid()) siblings.push_back(pathOf(row));
+    }
+    return siblings;
 }
 
 QModelIndex TreeModel::index(int row, int column, const QModelIndex& parent) const {
@@ -322,8 +338,9 @@ std::vector<std::string> TreeModel::markedPaths() const {
         const TreeNode* node = open.back();
         open.pop_back();
         if (node->marked) paths.push_back(node->path());
-        if (node->level) open.insert(open.end(), node->level->all->begin(), node->level->all->end());
+        if (node->level) open.insert(open.end(), node->level->all->rbegin(), node->level->all->rend());
     }
+    if (!std::ranges::is_sorted(paths)) std::ranges::sort(paths);
     return paths;
 }
 

@@ -63,6 +63,10 @@ class TreeModel : public QAbstractItemModel {
     // The znode's row, where its ancestors are loaded and no filter hides it.
     QModelIndex indexOf(const std::string& path) const;
     std::string pathOf(const QModelIndex& index) const;
+    // Returns the next and then the previous sibling of a shown znode, skipping the `excluded` paths. Either
+    // may be missing.
+    std::vector<std::string> nearestSiblingsExcept(const std::string& path,
+                                                   const std::vector<std::string>& excluded) const;
     // Visits each level whose rows are not known to be outdated. Parents are visited before their children.
     void
     forEachLoadedLevel(const std::function<void(const std::string& path, const TreeLevel&)>& visit) const;
@@ -109,7 +113,7 @@ class TreeModel : public QAbstractItemModel {
     void markChildren(const QModelIndex& branch); // those that the filter shows
     void clearMarks();
     std::size_t marked() const { return marked_; }
-    std::vector<std::string> markedPaths() const;
+    std::vector<std::string> markedPaths() const; // The result is sorted.
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& child) const override;

@@ -38,7 +38,6 @@ bool NodeTree::mayGo(const std::string& path) const {
 std::vector<std::string> NodeTree::chosen() const {
     std::vector<std::string> paths = model_->markedPaths();
     if (paths.empty() && !currentPath().empty()) paths.push_back(currentPath());
-    std::sort(paths.begin(), paths.end());
     return paths;
 }
 
@@ -118,15 +117,7 @@ std::vector<std::string> NodeTree::survivingNeighbours(const std::vector<std::st
         deleted, [this](const std::string& path) { return zk::tree::isAtOrBelow(openPath_, path); });
     if (root == deleted.end()) return {};
 
-    const std::set<std::string_view> skipped(deleted.begin(), deleted.end());
-    std::vector<std::string> neighbours;
-    for (const int direction : {1, -1}) {
-        QModelIndex row = model_->indexOf(*root);
-        while (row.isValid() && skipped.contains(model_->pathOf(row)))
-            row = row.siblingAtRow(row.row() + direction);
-        if (row.isValid()) neighbours.push_back(model_->pathOf(row));
-    }
-    return neighbours;
+    return model_->nearestSiblingsExcept(*root, deleted);
 }
 
 void NodeTree::confirmUndo(int id) {

@@ -65,10 +65,10 @@ void NodeTree::connectMoves() {
 
 QMimeData* NodeTree::carried(bool moves) const {
     std::vector<std::string> paths = chosen();
-    QStringList text;
+    std::string text;
     for (const std::string& path : paths)
-        text += fromUtf8(wholePath(path));
-    return toMime({key_, std::move(paths), moves}, text.join(QLatin1Char('\n')));
+        text.append(text.empty() ? "" : "\n").append(wholePath(path));
+    return toMime({key_, std::move(paths), moves}, fromUtf8(text));
 }
 
 void NodeTree::copy() {
@@ -173,7 +173,7 @@ void NodeTree::bringTo(NodeTree& from, const std::vector<std::string>& roots,
                     .arg(fromUtf8(roots[at])));
     std::map<std::string, std::string> places; // The branch sorts its roots and removes duplicates.
     for (std::size_t at = 0; at < roots.size(); ++at)
-        places[roots[at]] = targets[at];
+        places.insert_or_assign(places.end(), roots[at], targets[at]);
     if (mayReview() && from.session_) reviewTransfer(from, *this, places, moves, isPaste);
 }
 

@@ -11,11 +11,11 @@
 namespace viv {
 
 void refreshParents(NodeTree& tree, const std::vector<std::string>& roots) {
-    std::set<std::string> parents;
+    std::set<std::string_view> parents;
     for (const std::string& root : roots)
-        parents.emplace(zk::tree::parentOf(root));
-    for (const std::string& parent : parents)
-        tree.model().refresh(tree.model().indexOf(parent));
+        parents.insert(zk::tree::parentOf(root));
+    for (const std::string_view parent : parents)
+        tree.model().refresh(tree.model().indexOf(std::string(parent)));
 }
 
 namespace {

@@ -1,5 +1,7 @@
 #include "ui/tree/views/znode_mime_data.h"
 
+#include "base/parse.h"
+
 #include <QDataStream>
 #include <QIODevice>
 #include <QMimeData>
@@ -11,10 +13,10 @@ static const QString kZnodes = QStringLiteral("application/x-vivarium-znodes");
 QMimeData* toMime(const ZnodeMimeData& znodes, const QString& text) {
     QByteArray bytes;
     QDataStream stream(&bytes, QIODevice::WriteOnly);
-    QByteArrayList paths;
+    std::string paths; // Each one ends with a null character.
     for (const std::string& path : znodes.paths)
-        paths += QByteArray::fromStdString(path);
-    stream << znodes.tree << znodes.moves << paths;
+        paths.append(path).push_back('\0');
+    stream << znodes.tree << znodes.moves << QByteArray::fromStdString(paths);
     auto* mime = new QMimeData;
     mime->setText(text);
     mime->setData(kZnodes, bytes);
@@ -24,11 +26,11 @@ QMimeData* toMime(const ZnodeMimeData& znodes, const QString& text) {
 std::optional<ZnodeMimeData> znodesOf(const QMimeData* mime) {
     if (mime == nullptr || !mime->hasFormat(kZnodes)) return {};
     ZnodeMimeData znodes;
-    QByteArrayList paths;
+    QByteArray paths;
     QDataStream stream(mime->data(kZnodes));
     stream >> znodes.tree >> znodes.moves >> paths;
-    for (const QByteArray& path : paths)
-        znodes.paths.push_back(path.toStdString());
+    for (std::string_view rest(paths.constData(), std::size_t(paths.size())); !rest.empty();)
+        znodes.paths.emplace_back(zk::takeUntil(rest, '\0'));
     if (stream.status() != QDataStream::Ok || znodes.paths.empty()) return {};
     return znodes;
 }
