@@ -3,7 +3,6 @@
 #include "tree/path.h"
 
 #include <algorithm>
-#include <unordered_map>
 
 namespace zk::undo {
 namespace {
@@ -22,26 +21,42 @@ struct Relink {
     Revision from, to;
     bool movesValue = false, movesAcl = false;
 };
-using Relinks = std::unordered_map<std::string_view, Relink>; // The key is the path of an undone step.
 
-Relinks relinksOf(const plan::Steps& undone, const plan::Steps& undo, const subtrees::PathSet& remaining) {
-    std::unordered_map<std::string_view, const Step*> undoOfPath(undo.size());
-    for (const Step& step : undo)
-        if (step.after && !remaining.contains(step.path)) undoOfPath[step.path] = &step;
+// Finds the Relink of a znode. The steps must outlive the object.
+class Relinks {
+  public:
+    Relinks(const plan::Steps& undone, const plan::Steps& undo, const subtrees::PathSet& remaining) {
+        for (const Step& step : undone)
+            if (step.before) undone_.push_back(&step);
+        for (const Step& step : undo)
+            if (step.after && !remaining.contains(step.path)) undo_.push_back(&step);
 
-    Relinks relinks(undoOfPath.size());
-    for (const Step& step : undone) {
-        const auto found = undoOfPath.find(step.path);
-        if (found == undoOfPath.end() || !step.before) continue;
+        for (StepIndex* steps : {&undone_, &undo_})
+            if (!std::ranges::is_sorted(*steps, tree::inTreeOrder, &Step::path))
+                std::ranges::stable_sort(*steps, tree::inTreeOrder, &Step::path);
+    }
+
+    std::optional<Relink> find(std::string_view path) const {
+        const Step* const reverting = findLast(undo_, path);
+        const Step* const step = reverting != nullptr ? findLast(undone_, path) : nullptr;
+        if (step == nullptr) return {};
 
         // If the undo has kept a later ACL, that ACL remains a conflict for the older changes.
-        const Step& reverting = *found->second;
-        relinks[step.path] = {step.before.value().revision(), reverting.after.value(),
-                              step.parts != Parts::Acl && reverting.hasSetValue(),
-                              step.parts != Parts::Value && reverting.hasSetAcl()};
+        return Relink{step->before.value().revision(), reverting->after.value(),
+                      step->parts != Parts::Acl && reverting->hasSetValue(),
+                      step->parts != Parts::Value && reverting->hasSetAcl()};
     }
-    return relinks;
-}
+
+  private:
+    using StepIndex = std::vector<const Step*>; // In tree order.
+
+    static const Step* findLast(const StepIndex& steps, std::string_view path) {
+        const auto end = std::ranges::upper_bound(steps, path, tree::inTreeOrder, &Step::path);
+        return end != steps.begin() && end[-1]->path == path ? end[-1] : nullptr;
+    }
+
+    StepIndex undone_, undo_;
+};
 
 Link movedLink(Link link, const Relink& relink) {
     const Revision& from = relink.from;
@@ -55,17 +70,17 @@ Link movedLink(Link link, const Relink& relink) {
 
 // Returns true if a link of the change has moved.
 bool relink(Change& change, const Relinks& relinks) {
-    if (!change.steps || relinks.empty()) return false;
+    if (!change.steps) return false;
 
     bool hasMoved = false;
     for (const Step& step : *change.steps) {
-        const auto found = step.after ? relinks.find(step.path) : relinks.end();
-        if (found == relinks.end()) continue;
+        const auto found = step.after ? relinks.find(step.path) : std::nullopt;
+        if (!found) continue;
 
         const auto known = change.links.find(step.path);
         const Link link =
             known != change.links.end() ? known->second : Link{step.after.value(), step.after.value()};
-        if (const Link moved = movedLink(link, found->second); moved != link) {
+        if (const Link moved = movedLink(link, *found); moved != link) {
             change.links[step.path] = moved;
             hasMoved = true;
         }
@@ -203,7 +218,7 @@ std::vector<int> ChangeList::markUndone(Entry& undone, const plan::Steps& undo,
     undone.stage = remaining.empty() ? Change::Stage::Undone : Change::Stage::Partial;
     if (!undone.steps) return {};
 
-    const Relinks relinks = relinksOf(*undone.steps, undo, remaining);
+    const Relinks relinks(*undone.steps, undo, remaining);
     std::vector<int> modified;
     for (Entry& entry : entries_)
         if (relink(entry, relinks)) modified.push_back(entry.id);
