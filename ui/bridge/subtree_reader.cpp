@@ -77,8 +77,8 @@ void readSubtreesOf(Session* session, const std::vector<std::string>& roots, Sub
         if (contents->znodes.empty()) return end(*contents, translatedError(emptySourceText(*contents)));
         end(std::move(*contents), {});
     });
-    session->use([roots, options, finished](zk::client::Client& client) {
-        readSubtrees(client, roots, options, finished);
+    session->use([paths = roots, options, finished](zk::client::Client& client) {
+        readSubtrees(client, paths, options, finished);
     });
 
     const auto show = [reader, progressed, root = fromUtf8(roots.front())](const Counts& now) {

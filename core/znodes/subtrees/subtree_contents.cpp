@@ -93,7 +93,8 @@ std::vector<std::string> targetsBelow(const std::string& parent, const std::vect
                                       bool sameTree,
                                       const std::function<bool(const std::string& path)>& exists) {
     std::vector<std::string> targets;
-    std::unordered_set<std::string> given;
+    targets.reserve(roots.size()); // `given` refers to the elements, so they must not move.
+    std::unordered_set<std::string_view> given(roots.size());
     std::unordered_map<std::string, int> copies; // The last number that was tried for each name.
     for (const std::string& root : roots) {
         const std::string wanted = tree::join(parent, tree::nameOf(root));
@@ -103,8 +104,7 @@ std::vector<std::string> targetsBelow(const std::string& parent, const std::vect
             target = wanted + "-copy" + (copy == 1 ? "" : std::to_string(copy));
             isTaken = exists(target) || given.contains(target);
         }
-        given.insert(target);
-        targets.push_back(target);
+        given.insert(targets.emplace_back(std::move(target)));
     }
     return targets;
 }

@@ -105,7 +105,8 @@ void Journal::store(const Entry& entry) {
         if (result.error().code != zk::undo::KeyErrc::Missing) return reportStorageError(result.error());
         if (!hasReportedChangesInMemory_) reportChangesInMemory();
     });
-    folder_->post([history = folder_->history(key_), entry, saved] { saved(history.save(entry)); });
+    folder_->post(
+        [history = folder_->history(key_), change = Change(entry), saved] { saved(history.save(change)); });
 }
 
 void Journal::reportStorageError(const zk::Error& error) {

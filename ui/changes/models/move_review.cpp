@@ -11,8 +11,8 @@
 
 namespace viv {
 
-MoveReview::MoveReview(Session& from, Session& to, const std::map<std::string, std::string>& targets)
-    : CopyReview(from, to, targets, Kind::Move) {
+MoveReview::MoveReview(Session& from, Session& to, std::map<std::string, std::string> targets)
+    : CopyReview(from, to, std::move(targets), Kind::Move) {
     connect(&from, &Session::lockChanged, this, &Review::changed);
     connect(&from, &QObject::destroyed, this, [this] {
         if (stage() != Stage::Applying) discardPlan();
@@ -22,17 +22,16 @@ MoveReview::MoveReview(Session& from, Session& to, const std::map<std::string, s
 
 // Until the deletion of the source begins, the history has an ordinary copy.
 void MoveReview::describeCopy() {
-    const Operation copy{{Journal::Kind::Copy, request().source.toStdString()},
-                         request().roots,
-                         sourceRoots(),
-                         origin() == session()};
-    editRequest().operation = copy;
-    editRequest().record = [copy, ids = copies_](Journal& journal, const RunResult& result,
-                                                 plan::Steps steps) {
+    editRequest().operation = Operation{{Journal::Kind::Copy, request().source.toStdString()},
+                                        request().roots,
+                                        sourceRoots(),
+                                        origin() == session()};
+    editRequest().record = [record = recorderOf(request().operation.value()), roots = request().roots,
+                            ids = copies_](Journal& journal, const RunResult& result, plan::Steps steps) {
         const int previous = journal.lastId();
-        recorderOf(copy)(journal, result, std::move(steps));
+        record(journal, result, std::move(steps));
         if (journal.lastId() != previous) ids->push_back(journal.lastId());
-        if (const int interrupted = journal.interruptedCopyTo(copy.roots)) ids->push_back(interrupted);
+        if (const int interrupted = journal.interruptedCopyTo(roots)) ids->push_back(interrupted);
     };
 }
 
@@ -159,12 +158,11 @@ void MoveReview::conclude(const RunResult& result) {
     keepUncopiedSources(*result.executor, *deletion_);
     const std::string copy = recordCopiesAs(zk::undo::Origin::Kind::Move);
 
-    const Operation operation{{Journal::Kind::Delete}, sourceRoots(), request().roots, origin() == session()};
-    watchRun(
-        new PlanRun(
-            *origin(), deletion_,
-            {.record = recorderOf(operation, copy), .operation = operation, .permit = permitFor(origin())}),
-        [this, result](const RunResult& deletion) { listRemainder(result, deletion); });
+    Operation operation{{Journal::Kind::Delete}, sourceRoots(), request().roots, origin() == session()};
+    PlanRun::Options run{.record = recorderOf(operation, copy), .permit = permitFor(origin())};
+    run.operation = std::move(operation);
+    watchRun(new PlanRun(*origin(), deletion_, std::move(run)),
+             [this, result](const RunResult& deletion) { listRemainder(result, deletion); });
 }
 
 // Returns the name of the latest copy in the history, or an empty string if there is none.

@@ -9,7 +9,7 @@ namespace viv {
 
 class MoveReview : public CopyReview {
   public:
-    MoveReview(Session& from, Session& to, const std::map<std::string, std::string>& targets);
+    MoveReview(Session& from, Session& to, std::map<std::string, std::string> targets);
 
     // Initially selects only the rows with these paths at the destination, and overwrites a value only if its
     // znode is in the expected state. Call it before start().

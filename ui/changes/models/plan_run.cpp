@@ -19,7 +19,7 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
         Operation operation = *options_.operation;
         if (plan::usesTemporaryIdentity(*result_.plan))
             operation.temporaryLogin = plan::temporaryIdentity().auth;
-        log_ = Journal::of(session).beginOperation(operation, result_.plan, options_.undo.get());
+        log_ = Journal::of(session).beginOperation(std::move(operation), result_.plan, options_.undo.get());
     }
 
     if (result_.plan->summary.isAtomic)
@@ -104,8 +104,10 @@ static Journal::Change withCounts(Journal::Change change, const RunResult& resul
 }
 
 PlanRun::Recorder recorderOf(Operation operation, std::string copy) {
-    return [done = std::move(operation), copy = std::move(copy)](Journal& journal, const RunResult& result,
-                                                                 plan::Steps steps) {
+    // The operation is shared, because it may have many roots, and requests copy their recorders.
+    return [shared = std::make_shared<const Operation>(std::move(operation)),
+            copy = std::move(copy)](Journal& journal, const RunResult& result, plan::Steps steps) {
+        const Operation& done = *shared;
         Journal::Change change = withCounts(changeOf(done.origin, done.roots, std::move(steps)), result);
         if (done.deletes() && done.isMove()) {
             change.movedTo = done.others.front();

@@ -365,7 +365,7 @@ void Review::runPlan() {
     PlanRun::Options run{
         .record = request_.record, .operation = request_.operation, .permit = permitFor(session_)};
     if (!run.record) {
-        run.operation = request_.operation.value_or(defaultOperationOf(request_));
+        if (!run.operation) run.operation = defaultOperationOf(request_);
         run.record = recorderOf(*run.operation);
     }
 

@@ -4,6 +4,7 @@
 #include "plan/messages.h"
 #include "tree/acl.h"
 #include "tree/path.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/check_text.h"
 #include "ui/common/models/name_display.h"
@@ -100,6 +101,10 @@ QString actionText(plan::Action action) {
 ReviewModel::ReviewModel(QObject* parent) : TableModel(ColumnCount, parent) {
     nextSlice_.setSingleShot(true);
     connect(&nextSlice_, &QTimer::timeout, this, &ReviewModel::filterSlice);
+}
+
+ReviewModel::~ReviewModel() {
+    BackgroundTask::release(std::move(plan_));
 }
 
 void ReviewModel::setPlan(plan::Plan shown, std::string base, std::set<std::size_t> dropped) {

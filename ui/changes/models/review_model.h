@@ -42,6 +42,7 @@ class ReviewModel : public TableModel {
     };
 
     explicit ReviewModel(QObject* parent);
+    ~ReviewModel() override;
 
     // Shows a plan and its omissions. Paths below `base` are displayed relative to it. `dropped` is the
     // initial value of dropped().

@@ -37,8 +37,9 @@ ReviewRequest undoRequest(int id, const zk::undo::Change& change) {
     if (!request.isSimple)
         request.details += Review::tr("Time of the change: %1.").arg(momentText({change.atMs}));
 
-    request.produce = [change](auto& client, auto options, auto done) {
-        zk::undo::planReversal(client, change, std::move(options), std::move(done));
+    request.produce = [shared = std::make_shared<const zk::undo::Change>(change)](auto& client, auto options,
+                                                                                  auto done) {
+        zk::undo::planReversal(client, *shared, std::move(options), std::move(done));
     };
 
     const Journal::Kind kind = change.origin.kind;

@@ -100,7 +100,10 @@ void SourceReview::confirm() {
 
 void SourceReview::compareSource(SubtreeContents now) {
     std::vector<std::string> paths = changedSources(plan(), *originals_, now.znodes);
-    if (paths.empty()) return runPlan();
+    if (paths.empty()) {
+        BackgroundTask::release(std::make_shared<SubtreeContents>(std::move(now)));
+        return runPlan();
+    }
 
     // The paths within a folder are not those of any znodes.
     if (now.isFolder) paths = movedFrom(now.roots.front(), paths, request().roots.front());
@@ -114,8 +117,7 @@ void SourceReview::compareSource(SubtreeContents now) {
             .arg(pathsText(paths)));
 }
 
-CopyReview::CopyReview(Session& from, Session& to, const std::map<std::string, std::string>& targets,
-                       Kind kind)
+CopyReview::CopyReview(Session& from, Session& to, std::map<std::string, std::string> targets, Kind kind)
     : SourceReview(to, writingRequest(kind, {})), origin_(&from) {
     for (const auto& entry : targets)
         sourceRoots_.push_back(entry.first);
@@ -123,9 +125,9 @@ CopyReview::CopyReview(Session& from, Session& to, const std::map<std::string, s
 
     // Both lists are sorted.
     auto root = sourceRoots_.begin();
-    for (const auto& [source, target] : targets) {
+    for (auto& [source, target] : targets) {
         if (root == sourceRoots_.end() || *root != source) continue;
-        editRequest().roots.push_back(target);
+        editRequest().roots.push_back(std::move(target));
         ++root;
     }
     editRequest().source = from.describe(displayedName(rootsText(sourceRoots_).toStdString()));

@@ -45,7 +45,7 @@ class SourceReview : public Review {
 class CopyReview : public SourceReview {
   public:
     // `targets` maps each root at the source to its destination.
-    CopyReview(Session& from, Session& to, const std::map<std::string, std::string>& targets,
+    CopyReview(Session& from, Session& to, std::map<std::string, std::string> targets,
                Kind kind = Kind::Copy);
 
     // Adds a field in which the user can change the destination. Call it before the review is displayed.

@@ -17,6 +17,7 @@ void UndoLifetime::examine(Session& session, const zk::plan::Plan& plan) {
     std::vector<bool>& covered = check_->coveredRows[&plan];
     covered.resize(plan.rows.size());
     std::vector<std::string> paths;
+    paths.reserve(plan.rows.size());
     Parts parts = Parts::Acl;
     for (std::size_t index = 0; index < plan.rows.size(); ++index) {
         const zk::plan::Row& row = plan.rows[index];

@@ -163,9 +163,9 @@ class NodeTree : public QWidget {
     void connectMoves();
     QMimeData* carried(bool moves) const;
     NodeTree* treeOf(const ZnodeMimeData& znodes) const;
-    void bring(const ZnodeMimeData& znodes, const std::string& parent);
-    void bringTo(NodeTree& from, const std::vector<std::string>& roots,
-                 const std::vector<std::string>& targets, bool moves, bool isPaste = false);
+    void bring(ZnodeMimeData znodes, const std::string& parent);
+    void bringTo(NodeTree& from, std::vector<std::string> roots, std::vector<std::string> targets,
+                 bool moves, bool isPaste = false);
 
     QPointer<Session> session_;
     QString key_; // by which other trees know what is of this session

@@ -81,9 +81,9 @@ void NodeTree::cut() {
 
 void NodeTree::paste() {
     if (!mayReview() || currentPath().empty()) return;
-    const auto znodes = znodesOf(QGuiApplication::clipboard()->mimeData());
+    auto znodes = znodesOf(QGuiApplication::clipboard()->mimeData());
     if (!znodes) return Q_EMIT missing(tr("There are no znodes on the clipboard. Copy a znode first."));
-    bring(*znodes, currentPath());
+    bring(std::move(*znodes), currentPath());
 }
 
 NodeTree* NodeTree::treeOf(const ZnodeMimeData& znodes) const {
@@ -92,13 +92,13 @@ NodeTree* NodeTree::treeOf(const ZnodeMimeData& znodes) const {
     return nullptr;
 }
 
-void NodeTree::bring(const ZnodeMimeData& znodes, const std::string& parent) {
+void NodeTree::bring(ZnodeMimeData znodes, const std::string& parent) {
     NodeTree* from = treeOf(znodes);
     if (from == nullptr)
         return Q_EMIT missing(tr(
             "These znodes were copied from a connection that is now closed. Reconnect and copy them again."));
 
-    std::vector<std::string> roots = znodes.paths;
+    std::vector<std::string> roots = std::move(znodes.paths);
     const bool moves = znodes.moves;
     if (moves) {
         std::erase_if(roots, [&](const std::string& root) { return !from->mayGo(root); });
@@ -116,10 +116,9 @@ void NodeTree::bring(const ZnodeMimeData& znodes, const std::string& parent) {
     if (!moves && roots.size() > 1 && std::ranges::any_of(roots, isNested))
         return bringTo(*from, roots, movedFrom(ancestor, roots, parent), false, true);
 
-    bringTo(*from, roots,
-            targetsBelow(parent, roots, from == this,
-                         [this](const std::string& path) { return model_->indexOf(path).isValid(); }),
-            moves, true);
+    const auto exists = [this](const std::string& path) { return model_->indexOf(path).isValid(); };
+    std::vector<std::string> targets = targetsBelow(parent, roots, from == this, exists);
+    bringTo(*from, std::move(roots), std::move(targets), moves, true);
 }
 
 void NodeTree::duplicate() {
@@ -164,8 +163,8 @@ void NodeTree::rename() {
 
 // Reading the source and running the operation.
 
-void NodeTree::bringTo(NodeTree& from, const std::vector<std::string>& roots,
-                       const std::vector<std::string>& targets, bool moves, bool isPaste) {
+void NodeTree::bringTo(NodeTree& from, std::vector<std::string> roots, std::vector<std::string> targets,
+                       bool moves, bool isPaste) {
     for (std::size_t at = 0; moves && &from == this && at < roots.size(); ++at)
         if (zk::tree::isAtOrBelow(targets[at], roots[at]))
             return Q_EMIT said(
@@ -173,8 +172,8 @@ void NodeTree::bringTo(NodeTree& from, const std::vector<std::string>& roots,
                     .arg(fromUtf8(roots[at])));
     std::map<std::string, std::string> places; // The branch sorts its roots and removes duplicates.
     for (std::size_t at = 0; at < roots.size(); ++at)
-        places.insert_or_assign(places.end(), roots[at], targets[at]);
-    if (mayReview() && from.session_) reviewTransfer(from, *this, places, moves, isPaste);
+        places.insert_or_assign(places.end(), std::move(roots[at]), std::move(targets[at]));
+    if (mayReview() && from.session_) reviewTransfer(from, *this, std::move(places), moves, isPaste);
 }
 
 } // namespace viv

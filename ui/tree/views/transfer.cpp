@@ -22,7 +22,7 @@ namespace {
 
 void openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveReview> move) {
     QObject::connect(move.get(), &Review::worked, &from,
-                     [&from, roots = move->sourceRoots()] { refreshParents(from, roots); });
+                     [&from, done = move.get()] { refreshParents(from, done->sourceRoots()); });
     QObject::connect(move.get(), &Review::worked, &to, [&to, done = move.get()] {
         Session* const source = done->secondSession();
         if (done->hasOnlyDeleted() && source != nullptr && source != to.session())
@@ -59,7 +59,7 @@ void repeatMove(NodeTree& tree, const Journal::Interruption& found, PathSet writ
         }
     }
 
-    auto move = std::make_unique<MoveReview>(*tree.session(), *tree.session(), targets);
+    auto move = std::make_unique<MoveReview>(*tree.session(), *tree.session(), std::move(targets));
     if (!logged.empty()) move->limitTo(std::move(logged), std::move(written));
     openMoveReview(tree, tree, std::move(move));
 }
@@ -86,16 +86,16 @@ ReviewDialog* openWritingReview(NodeTree& tree, std::unique_ptr<Review> review) 
     return dialog;
 }
 
-void reviewTransfer(NodeTree& from, NodeTree& to, const std::map<std::string, std::string>& targets,
-                    bool moves, bool isPaste) {
+void reviewTransfer(NodeTree& from, NodeTree& to, std::map<std::string, std::string> targets, bool moves,
+                    bool isPaste) {
     const bool isLeaf = targets.size() == 1 && from.isKnownLeaf(targets.begin()->first);
     if (moves) {
-        auto move = std::make_unique<MoveReview>(*from.session(), *to.session(), targets);
+        auto move = std::make_unique<MoveReview>(*from.session(), *to.session(), std::move(targets));
         move->editRequest().isSimple = isLeaf;
         if (isPaste) move->offerDestinationField();
         openMoveReview(from, to, std::move(move));
     } else {
-        auto copy = std::make_unique<CopyReview>(*from.session(), *to.session(), targets);
+        auto copy = std::make_unique<CopyReview>(*from.session(), *to.session(), std::move(targets));
         copy->editRequest().isSimple = isLeaf;
         if (isPaste) copy->offerDestinationField();
         openWritingReview(to, std::move(copy));

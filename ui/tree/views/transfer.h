@@ -19,8 +19,8 @@ ReviewDialog* openWritingReview(NodeTree& tree, std::unique_ptr<Review> review);
 
 // Opens the review of a copy or a move. `targets` maps each root in `from` to its destination in `to`.
 // The user can edit the destination of a paste.
-void reviewTransfer(NodeTree& from, NodeTree& to, const std::map<std::string, std::string>& targets,
-                    bool moves, bool isPaste = false);
+void reviewTransfer(NodeTree& from, NodeTree& to, std::map<std::string, std::string> targets, bool moves,
+                    bool isPaste = false);
 // Opens the review of the connection's pending changes, if there are any.
 void reviewPendingChanges(NodeTree& tree);
 // Opens the review of the rest of the connection's interrupted operation, if there is one.
