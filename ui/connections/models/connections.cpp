@@ -32,6 +32,13 @@ std::vector<Connection> readAll(QSettings& settings) {
     return all;
 }
 
+QHash<QString, int> rowsByIdOf(const std::vector<Connection>& all) {
+    QHash<QString, int> rows;
+    for (int row = 0; const Connection& one : all)
+        rows.insert(one.id, row++);
+    return rows;
+}
+
 // Represents the connections that a damaged settings file may hide. It has no hosts.
 const Connection& unreadableConnection() {
     static const Connection kUnreadable = [] {
@@ -103,11 +110,11 @@ QString kindWord(Connection::Kind kind) {
 }
 
 Connections::Connections(QSettings& settings, QObject* parent)
-    : QAbstractListModel(parent), settings_(settings), all_(readAll(settings)) {}
+    : QAbstractListModel(parent), settings_(settings), all_(readAll(settings)), rowsById_(rowsByIdOf(all_)) {}
 
 const Connection* Connections::find(const QString& id) const {
-    const auto found = std::ranges::find(all_, id, &Connection::id);
-    return found == all_.end() ? nullptr : &*found;
+    const int row = rowsById_.value(id, -1);
+    return row < 0 ? nullptr : &at(row);
 }
 
 QString Connections::put(Connection connection, const Connection* seen) {
@@ -219,6 +226,7 @@ void Connections::take(std::vector<Connection> all) {
     if (all == all_) return;
     beginResetModel();
     all_ = std::move(all);
+    rowsById_ = rowsByIdOf(all_);
     endResetModel();
     Q_EMIT changed();
 }

@@ -99,6 +99,7 @@ class Connections : public QAbstractListModel {
     HostNames names_;
     QMap<QString, QStringList> published_;
     std::vector<Connection> all_;
+    QHash<QString, int> rowsById_;
 };
 
 // "development", "test", "production", in the user's language.
