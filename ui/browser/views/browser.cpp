@@ -87,7 +87,13 @@ NodePage& Browser::page() {
 
 void Browser::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    page().show();
+    if (page_ != nullptr) return page_->show();
+
+    // When the last tab is closed, this browser is shown only until the start page replaces it.
+    const auto showPage = [this] {
+        if (isVisible()) page().show();
+    };
+    QMetaObject::invokeMethod(this, showPage, Qt::QueuedConnection);
 }
 
 void Browser::createPage() {

@@ -153,12 +153,13 @@ QWidget* ClassroomPage::makeWorkArea() {
         return parent;
     };
 
-    work_ = new QSplitter(Qt::Vertical, this);
-    viewBar_ = new ViewBar(*view_, this);
-    messages_ = new QWidget(this);
+    work_ = new QSplitter(Qt::Vertical, place_);
+    auto* upper = new QWidget(work_);
+    viewBar_ = new ViewBar(*view_, upper);
+    messages_ = new QWidget(work_);
     comparison_ = new TimelineComparison(*timeline_, messages_);
-    work_->addWidget(stack(new QWidget(this), {viewBar_, view_, time_}));
-    static_cast<QBoxLayout*>(work_->widget(0)->layout())->addStretch();
+    work_->addWidget(stack(upper, {viewBar_, view_, time_}));
+    static_cast<QBoxLayout*>(upper->layout())->addStretch();
     work_->addWidget(messages_);
 
     auto* timelines = new QHBoxLayout(messages_);

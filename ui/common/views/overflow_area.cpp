@@ -16,8 +16,11 @@ class MinimumOnlyLayout : public QHBoxLayout {
 
 } // namespace
 
-OverflowArea::OverflowArea(QWidget* content, QSize limit, QWidget* parent)
-    : QScrollArea(parent), limit_(limit) {
+OverflowArea::OverflowArea(QWidget* content, QSize limit, QWidget* parent) : OverflowArea(limit, parent) {
+    setContent(content);
+}
+
+OverflowArea::OverflowArea(QSize limit, QWidget* parent) : QScrollArea(parent), limit_(limit) {
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus);
     setWidgetResizable(true);
@@ -27,7 +30,10 @@ OverflowArea::OverflowArea(QWidget* content, QSize limit, QWidget* parent)
     setWidget(holder);
     holder->setAutoFillBackground(false);
     viewport()->setAutoFillBackground(false);
-    row->addWidget(content);
+}
+
+void OverflowArea::setContent(QWidget* content) {
+    widget()->layout()->addWidget(content);
 }
 
 QSize OverflowArea::minimumSizeHint() const {

@@ -10,6 +10,12 @@ class OverflowArea : public QScrollArea {
   public:
     // Takes ownership of `content`. The area's own minimum size never exceeds `limit`.
     OverflowArea(QWidget* content, QSize limit, QWidget* parent = nullptr);
+    // Creates an empty area. Qt restyles a widget and all of its descendants when it gets another parent, so
+    // a large page should be created as a child of widget(), and then be passed to setContent().
+    OverflowArea(QSize limit, QWidget* parent);
+
+    // Takes ownership of `content`. Call it only once.
+    void setContent(QWidget* content);
 
     QSize minimumSizeHint() const override;
 

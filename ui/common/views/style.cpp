@@ -186,7 +186,7 @@ class Fusion : public QProxyStyle {
 
 void setFlag(QWidget& widget, const char* name, bool value = true) {
     widget.setProperty(name, value);
-    widget.style()->polish(&widget);
+    if (widget.testAttribute(Qt::WA_WState_Polished)) widget.style()->polish(&widget);
 }
 
 } // namespace

@@ -175,9 +175,9 @@ QWidget* DirectoryPages::makeWaitingPage() {
 }
 
 // Returns null if the page needs the logs or the tree, and they are not ready.
-QWidget* DirectoryPages::makePage(Page page) {
+QWidget* DirectoryPages::makePage(Page page, QWidget* parent) {
     if (page == Page::History) {
-        auto* made = new HistoryPage(directory_, this);
+        auto* made = new HistoryPage(directory_, parent);
         if (connections_.settings() != nullptr) made->follow(*connections_.settings());
         made->setViewChoices(connections_.viewChoices());
         connect(made, &HistoryPage::restoreRequested, this, &DirectoryPages::restoreRequested);
@@ -186,8 +186,7 @@ QWidget* DirectoryPages::makePage(Page page) {
     }
 
     if (page == Page::Check) {
-        if (!directory_.directory()) return nullptr;
-        auto* made = new CheckPage(directory_, this);
+        auto* made = new CheckPage(directory_, parent);
         connect(made, &CheckPage::openRequested, this, &DirectoryPages::openRequested);
         connect(made, &CheckPage::zxidRequested, this, [this](zk::Zxid zxid) {
             directory_.goTo(zxid);
@@ -196,9 +195,7 @@ QWidget* DirectoryPages::makePage(Page page) {
         return made;
     }
 
-    Session* const past = directory_.session();
-    if (past == nullptr) return nullptr;
-    auto* made = new SpacePage(*past, this);
+    auto* made = new SpacePage(*directory_.session(), parent);
     connect(made, &SpacePage::znodeRequested, this,
             [this](const std::string& path) { showHistory().showZnode(path); });
     return made;
@@ -219,8 +216,15 @@ QWidget& DirectoryPages::currentPage() const {
 
 void DirectoryPages::showPage(Page page) {
     Made& made = pages_[std::size_t(page)];
-    if (made.page == nullptr && (made.page = makePage(page)) != nullptr)
-        stack_->addWidget(made.area = new OverflowArea(made.page, kSmallestDirectoryPage, stack_));
+    const bool lacksData = (page == Page::Check && !directory_.directory()) ||
+                           (page == Page::Space && directory_.session() == nullptr);
+    if (made.page == nullptr && !lacksData) {
+        auto* area = new OverflowArea(kSmallestDirectoryPage, stack_);
+        made.page = makePage(page, area->widget());
+        area->setContent(made.page);
+        stack_->addWidget(made.area = area);
+    }
+
     tabs_->setCurrentIndex(int(page));
     stack_->setCurrentWidget(made.area != nullptr ? made.area : stack_->widget(0));
     // The History page shows the moment itself, and the check does not depend on it.

@@ -53,7 +53,7 @@ class DirectoryPages : public QFrame {
     QLayout* makeHeader();
     QLayout* makeTabs();
     QWidget* makeWaitingPage();
-    QWidget* makePage(Page page);
+    QWidget* makePage(Page page, QWidget* parent);
     void dropTreePages();
     void refresh();
 

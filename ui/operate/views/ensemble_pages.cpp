@@ -138,8 +138,8 @@ QWidget* EnsemblePages::makeMenuButton() {
     return button;
 }
 
-QWidget* EnsemblePages::makeHealthPage() {
-    auto* made = new HealthPage(health_, this);
+QWidget* EnsemblePages::makeHealthPage(QWidget* parent) {
+    auto* made = new HealthPage(health_, parent);
     connect(made, &HealthPage::pageRequested, this, &EnsemblePages::investigate);
     connect(made, &HealthPage::settingsRequested, this, &EnsemblePages::showSettings);
     connect(made, &HealthPage::membersChanged, this, &EnsemblePages::saved);
@@ -150,18 +150,18 @@ QWidget* EnsemblePages::makeHealthPage() {
     return made;
 }
 
-QWidget* EnsemblePages::makePage(OperatePage page) {
+QWidget* EnsemblePages::makePage(OperatePage page, QWidget* parent) {
     const auto browse = [this](const std::string& path) { Q_EMIT znodeRequested(&health_.session(), path); };
-    if (page == OperatePage::Health) return makeHealthPage();
+    if (page == OperatePage::Health) return makeHealthPage(parent);
 
     if (page == OperatePage::Sessions) {
-        auto* made = new SessionsPage(health_, this);
+        auto* made = new SessionsPage(health_, parent);
         connect(made, &SessionsPage::znodeRequested, this, browse);
         return made;
     }
 
     if (page == OperatePage::Activity) {
-        auto* made = new ActivityPage(health_, this);
+        auto* made = new ActivityPage(health_, parent);
         made->proposePathsFrom([this] {
             Browser& front = connections_.current();
             return front.session() == &health_.session() ? front.tree().openPath() : std::string();
@@ -172,12 +172,12 @@ QWidget* EnsemblePages::makePage(OperatePage page) {
     }
 
     if (page == OperatePage::Space) {
-        auto* made = new SpacePage(health_, this);
+        auto* made = new SpacePage(health_, parent);
         connect(made, &SpacePage::znodeRequested, this, browse);
         return made;
     }
 
-    auto* made = new CommandsPage(health_, this);
+    auto* made = new CommandsPage(health_, parent);
     connect(made, &CommandsPage::settingsRequested, this, &EnsemblePages::showSettings);
     return made;
 }
@@ -185,8 +185,10 @@ QWidget* EnsemblePages::makePage(OperatePage page) {
 QWidget& EnsemblePages::showPage(OperatePage page) {
     Made& made = pages_[std::size_t(page)];
     if (made.page == nullptr) {
-        made.page = makePage(page);
-        made.index = stack_->addWidget(new OverflowArea(made.page, kSmallestOperatePage, stack_));
+        auto* area = new OverflowArea(kSmallestOperatePage, stack_);
+        made.page = makePage(page, area->widget());
+        area->setContent(made.page);
+        made.index = stack_->addWidget(area);
     }
     tabs_->setCurrentIndex(int(page));
     stack_->setCurrentIndex(made.index);

@@ -49,8 +49,8 @@ class EnsemblePages : public QFrame {
   private:
     QLayout* makeHeader();
     QWidget* makeMenuButton();
-    QWidget* makePage(OperatePage page);
-    QWidget* makeHealthPage();
+    QWidget* makePage(OperatePage page, QWidget* parent);
+    QWidget* makeHealthPage(QWidget* parent);
     HistoryCharts& showCharts();
     void investigate(const zk::health::Finding& finding);
 

@@ -43,7 +43,7 @@ static std::vector<zk::health::Gap> detailsOf(const zk::health::Report& report) 
 HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent), health_(health) {
     auto* scroll = new QScrollArea(this);
     makeSeamless(*scroll);
-    scroll->setWidget(makeContent());
+    scroll->setWidget(makeContent(scroll->viewport()));
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(scroll, 1);
     column->addWidget(makeFooter());
@@ -53,8 +53,8 @@ HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent
     });
 }
 
-QWidget* HealthPage::makeContent() {
-    auto* content = new QFrame(this);
+QWidget* HealthPage::makeContent(QWidget* parent) {
+    auto* content = new QFrame(parent);
     content->setObjectName(QStringLiteral("page"));
     findings_ = new FindingCards(content);
     connect(findings_, &FindingCards::pageRequested, this, [this](const zk::health::Finding& finding) {

@@ -39,7 +39,7 @@ class HealthPage : public QWidget {
     void showEvent(QShowEvent* event) override;
 
   private:
-    QWidget* makeContent();
+    QWidget* makeContent(QWidget* parent);
     QLayout* makeMembersHead(QWidget* parent);
     void changeMembers(zk::ensemble::MemberEdit::Kind kind);
     QWidget* makeHistory(QWidget* parent);

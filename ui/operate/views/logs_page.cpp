@@ -22,8 +22,18 @@
 namespace viv {
 namespace {
 
+// To find its preferred size, a QLabel wraps its whole text at several widths. The page needs only the height
+// for its own width.
+class LogText : public QLabel {
+  public:
+    using QLabel::QLabel;
+
+    QSize sizeHint() const override { return {minimumWidth(), fontMetrics().height()}; }
+    QSize minimumSizeHint() const override { return sizeHint(); }
+};
+
 QLabel* makeLogText(const char* name, QWidget* parent) {
-    auto* label = new QLabel(parent);
+    auto* label = new LogText(parent);
     label->setObjectName(QLatin1String(name));
     label->setWordWrap(true);
     label->setMinimumWidth(160); // A long path must not widen the page.
