@@ -396,6 +396,11 @@ void ChildrenModel::continueSort() {
     Q_EMIT statusChanged();
 }
 
+bool ChildrenModel::isSorting() const {
+    const bool willSortChanges = hasChangedKeys_ && sortedAtPoll_ != polls_;
+    return unread_ > 0 || (sortColumn_ != Name && (isArranging_ || unsorted_ || willSortChanges));
+}
+
 // Sorting brings other rows into view, which may have changed too. It is limited to once per poll, because it
 // would never end while clients keep changing the children.
 void ChildrenModel::sortChangedRows() {
@@ -405,7 +410,6 @@ void ChildrenModel::sortChangedRows() {
 // Reads each child, and then calls sortReadEnded() for it. stop() cancels the reads.
 void ChildrenModel::readForSort(ChildRows children, std::int32_t maxValueBytes) {
     sortReads_ = int(children.size());
-    unsorted_ = true;
     std::vector<std::string> paths;
     for (const Child& child : children)
         paths.push_back(zk::tree::join(path_, child->name));
@@ -440,6 +444,7 @@ void ChildrenModel::takeForSort(const Child& child, const zk::Result<zk::client:
 
 void ChildrenModel::sortReadEnded(const ChildRow& child) {
     constexpr int kRowsPerReport = 50;
+    unsorted_ = true;
     if (!child.hasFailed && unread_ > 0) --unread_;
     if (isVisible(child)) updateVisibleRows();
     if (--sortReads_ == 0)

@@ -64,7 +64,7 @@ class ChildrenModel : public TableModel {
     // Returns the number of children that are waiting for listAll(), or 0.
     int unlistedCount() const { return unlisted_; }
     // Returns true until the rows are in the requested order.
-    bool isSorting() const { return unread_ > 0 || (sortColumn_ != Name && (isArranging_ || unsorted_)); }
+    bool isSorting() const;
     // Returns the number of rows that must still be read for sorting.
     int unreadCount() const { return std::clamp(unread_, 0, rowCount()); }
 
