@@ -45,7 +45,7 @@ class SourceReview : public Review {
 class CopyReview : public SourceReview {
   public:
     // `targets` maps each root at the source to its destination.
-    CopyReview(Session& from, Session& to, const std::map<std::string, std::string>& targets,
+    CopyReview(Session& from, Session& to, std::map<std::string, std::string> targets,
                Kind kind = Kind::Copy);
 
     // Adds a field in which the user can change the destination. Call it before the review is displayed.
@@ -76,5 +76,10 @@ class CopyReview : public SourceReview {
     enum class Acls { Visible, PartlyHidden, Ignored };
     Acls acls_ = Acls::Visible;
 };
+
+// Returns a subset of `candidates` that includes each one that is among the `paths` or is an ancestor of one.
+// It is empty if the two lists are in separate subtrees. `paths` must not be empty.
+PathSet possibleAncestorsOf(const std::vector<std::string>& paths,
+                            const std::vector<std::string>& candidates);
 
 } // namespace viv
