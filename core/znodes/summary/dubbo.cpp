@@ -128,7 +128,35 @@ Cell dubboProviderCount(Reader& reader, const std::string& service) {
     return countCell(count, complete);
 }
 
-Table dubboTable(Reader& reader, const std::string& service, Label label) {
+// Counts the override rules that may apply to a service. Since Dubbo 2.7, they are in the configuration
+// centre, and are named INTERFACE:VERSION:GROUP.configurators or APPLICATION.configurators.
+std::size_t dubboOverrideCount(Reader& reader, const std::string& service) {
+    const auto own = reader.stat(tree::join(service, "configurators"));
+    std::size_t count = own ? static_cast<std::size_t>(own->numChildren) : 0;
+
+    // A registry's group replaces the root "dubbo", but does not move the configuration centre.
+    const std::string root(service == "/" ? "/" : tree::parentOf(service));
+    const auto rules =
+        reader.children(tree::join(root == "/" ? "/" : tree::parentOf(root), "dubbo/config/dubbo"));
+    if (!rules) return count;
+
+    const Names mapped = dubboApplications(reader, service).names;
+    std::set<std::string, std::less<>> subjects(mapped.begin(), mapped.end());
+    subjects.insert(urlDecoded(tree::nameOf(service)));
+    for (const char* role : {"providers", "consumers"})
+        for (const std::string& name : reader.limited(reader.children(tree::join(service, role))))
+            subjects.emplace(dubboParameter(urlDecoded(name), "application"));
+
+    constexpr std::string_view kSuffix = ".configurators";
+    for (std::string_view name : *rules) {
+        if (!name.ends_with(kSuffix)) continue;
+        name.remove_suffix(kSuffix.size());
+        if (subjects.contains(takeUntil(name, ':'))) ++count;
+    }
+    return count;
+}
+
+Table dubboTable(Reader& reader, const std::string& service, Label label, bool hasOverrides) {
     Table table{std::move(label),
                 {{"address", Core::tr("Address")},
                  {"application", Core::tr("Application")},
@@ -152,6 +180,8 @@ Table dubboTable(Reader& reader, const std::string& service, Label label) {
         Cell state = statusCell(Core::tr("enabled"), Tone::Good);
         if (!isDubboEnabled(url))
             state = statusCell(Core::tr("disabled"), Tone::Warning);
+        else if (hasOverrides)
+            state = statusCell(Core::tr("registered"));
         else if (sessionCell(stat).type == Cell::Type::Empty)
             state = statusCell(Core::tr("static"));
 
@@ -166,10 +196,11 @@ Table dubboTable(Reader& reader, const std::string& service, Label label) {
 
 Summary dubboService(Reader& reader, const std::string& service, bool consumersFirst) {
     Summary summary{{"dubboService", Core::tr("Dubbo service")}};
+    const std::size_t overrides = dubboOverrideCount(reader, service);
     for (const Label& label :
          {Label{"providers", Core::tr("Providers")}, Label{"consumers", Core::tr("Consumers")}}) {
         summary.facts.push_back({label, childCountCell(reader.stat(tree::join(service, label.id)))});
-        summary.tables.push_back(dubboTable(reader, service, label));
+        summary.tables.push_back(dubboTable(reader, service, label, overrides > 0));
     }
     if (consumersFirst) std::ranges::reverse(summary.tables);
 
@@ -192,11 +223,10 @@ Summary dubboService(Reader& reader, const std::string& service, bool consumersF
                                                   "applications (%1) register under a custom rootPath.",
                                                   names.text));
 
-    if (const Cell rules = childCountCell(reader.stat(tree::join(service, "configurators")));
-        rules.number > 0)
+    if (overrides > 0)
         summary.warnings.push_back(Core::tr("Override rules: %1. They can disable providers, and the summary "
                                             "does not apply them.",
-                                            rules.number));
+                                            overrides));
     return summary;
 }
 

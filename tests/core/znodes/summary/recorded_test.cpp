@@ -240,6 +240,23 @@ TEST_F(RecordedDubbo, FindsTheApplicationsOfAnInterface) {
         EXPECT_TRUE(tree.at(path).warnings.empty() && tree.at(path).gaps.empty()) << path;
 }
 
+TEST_F(RecordedDubbo, CallsNoProviderEnabledIfAnOverrideRuleMayApply) {
+    const auto state = [this] { return column(tree.at("/dubbo/shop.Greeter"), "state"); };
+    for (const char* other : {"shop.Greeter2::.configurators", "outlet.configurators", "greeter.tag-router"})
+        tree.add(std::string("/dubbo/config/dubbo/") + other);
+    EXPECT_EQ(state(), "enabled|enabled");
+
+    int count = 0;
+    for (const char* rule :
+         {"config/dubbo/shop.Greeter:1.0.0:.configurators", "config/dubbo/greeter.configurators",
+          "config/dubbo/storefront.configurators", "shop.Greeter/configurators/override"}) {
+        tree.add(std::string("/dubbo/") + rule);
+        EXPECT_EQ(state(), "registered|registered");
+        EXPECT_TRUE(
+            mentions(tree.at("/dubbo/shop.Greeter").warnings, "Override rules: " + std::to_string(++count)));
+    }
+}
+
 TEST_F(RecordedDubbo, WarnsIfNoProviderIsLeft) {
     tree.vanish("/dubbo/shop.Greeter/providers");
     EXPECT_TRUE(tree.at("/dubbo/shop.Greeter").warnings.empty());
