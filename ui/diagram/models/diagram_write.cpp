@@ -27,17 +27,20 @@ QString writeEntryText(zk::Zxid zxid, bool committed) {
         .arg(zxidText(zxid));
 }
 
-// Returns the zxids of the columns before the write, which are the last ones in the leader's log. Under load
-// there are none, because the sampled logs would differ although the true ones are equal.
+// Returns the zxids of the columns before the write, which are the last ones in the leader's log and the
+// end of every other log. Under load there are none, because the sampled logs would differ although the true
+// ones are equal.
 std::vector<zk::Zxid> zxidsBeforeWrite(const ElectionScene& scene, const ReplayStep& step) {
     const auto leader = scene.servers.find(step.leader);
     const auto isSampled = [](const auto& each) { return each.second.isSampled; };
-    std::vector<zk::Zxid> zxids;
-    if (leader == scene.servers.end() || std::ranges::any_of(scene.servers, isSampled)) return zxids;
+    if (leader == scene.servers.end() || std::ranges::any_of(scene.servers, isSampled)) return {};
 
+    std::set<zk::Zxid> zxids;
     for (const zk::ensemble::LogEntry& entry : leader->second.log.entries)
-        if (!step.progress.zxid || entry.zxid < *step.progress.zxid) zxids.push_back(entry.zxid);
-    return zxids;
+        zxids.insert(entry.zxid);
+    for (const auto& [key, server] : scene.servers)
+        if (!server.log.entries.empty()) zxids.insert(server.log.entries.back().zxid);
+    return {zxids.begin(), step.progress.zxid ? zxids.lower_bound(*step.progress.zxid) : zxids.end()};
 }
 
 void drawWriteRow(Canvas& canvas, ServerKey key, const ElectionScene& scene, const ReplayStep& step,
