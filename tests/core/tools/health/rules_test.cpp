@@ -282,16 +282,6 @@ TEST(Rules, EachIncidentRaisesOneFindingThatStaysAndThenClears) {
     }
 }
 
-TEST(Rules, AFindingStatesThatMoreZnodesAreNearTheLimit) {
-    Model model;
-    for (int index = 0; index < 12; ++index)
-        model.surveyed.push_back({"/big" + std::to_string(index), 900'000, 0, 88, 0});
-
-    const auto findings = model.poll(10).findings;
-    ASSERT_EQ(findings.size(), 5U);
-    EXPECT_NE(findings[0].evidence.english().find("12 znodes are near this limit"), std::string::npos);
-}
-
 TEST(Rules, HarmlessConditionsRaiseNothingInTenMinutes) {
     for (const HarmlessCondition& condition : kHarmlessConditions) {
         for (const int quietPolls : {0, 10}) {

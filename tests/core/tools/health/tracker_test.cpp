@@ -339,5 +339,15 @@ TEST(Tracker, AMemberIsCalledLookingOnlyIfItRevealsThat) {
     EXPECT_EQ(stateAfter("Zxid: 0x100000002\nMode: read-only\n", ""), "LOOKING");
 }
 
+TEST(Findings, StateThatMoreZnodesAreNearTheLimit) {
+    ModelledEnsemble model;
+    for (int index = 0; index < 12; ++index)
+        model.surveyed.push_back({"/big" + std::to_string(index), 900'000, 0, 88, 0});
+
+    const auto findings = model.poll(10).findings;
+    ASSERT_EQ(findings.size(), 5U);
+    EXPECT_NE(findings[0].evidence.english().find("12 znodes are near this limit"), std::string::npos);
+}
+
 } // namespace
 } // namespace zk::health
