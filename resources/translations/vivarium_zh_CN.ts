@@ -15620,7 +15620,7 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
     <message>
         <source>larger ID than %1</source>
-        <translation>ID 大于 %1</translation>
+        <translation>ID 比 %1 号大</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -17457,7 +17457,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>For the digest scheme, the id must have the form “user:hash”. Click “Generate digest” to create it from a user name and password.</source>
-        <translation>digest scheme 的 id 必须是“user:hash”形式。单击“生成摘要”可根据用户名和密码生成。</translation>
+        <translation>digest scheme 的 id 必须是“user:hash”形式。单击“生成 digest”可根据用户名和密码生成。</translation>
     </message>
     <message>
         <source>For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.</source>
@@ -17600,7 +17600,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>&amp;Generate digest…</source>
-        <translation>生成摘要(&amp;G)…</translation>
+        <translation>生成 digest(&amp;G)…</translation>
     </message>
     <message>
         <source>Apply to su&amp;btree…</source>
@@ -17620,7 +17620,7 @@ The rest of the value cannot be shown. %1</source>
     </message>
     <message>
         <source>Generate a digest</source>
-        <translation>生成摘要</translation>
+        <translation>生成 digest</translation>
     </message>
     <message>
         <source>Us&amp;e this id</source>
@@ -21718,7 +21718,7 @@ What to do: %2</source>
     </message>
     <message>
         <source>Stop all servers</source>
-        <translation>停止所有服务器</translation>
+        <translation>停止全部服务器</translation>
     </message>
     <message>
         <source>Write at the selected server</source>
@@ -26778,11 +26778,11 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Server %1 will have a quorum. The other servers cannot serve clients.</source>
-        <translation>服务器 %1 将达到法定人数，其余服务器无法为客户端提供服务。</translation>
+        <translation>服务器 %1 将达到法定人数，另一侧的服务器无法为客户端提供服务。</translation>
     </message>
     <message>
         <source>Servers %1 will have a quorum. The other servers cannot serve clients.</source>
-        <translation>服务器 %1 将达到法定人数，其余服务器无法为客户端提供服务。</translation>
+        <translation>服务器 %1 将达到法定人数，另一侧的服务器无法为客户端提供服务。</translation>
     </message>
     <message>
         <source>No side will have enough running voters for a quorum, so no server can serve clients.</source>
