@@ -106,14 +106,16 @@ boost::json::object summaryJson(const summary::Summary& found, const std::string
 Outcome summaryOutcome(const Task& task, const summary::Summary& found, const std::string& path) {
     Verdict verdict;
     verdict.setExamined(Core::tr("The summary is complete."), Core::tr("The summary is incomplete."));
+    const Sentence remedy =
+        found.isDenied ? Core::tr("If an ACL denies access, authenticate and try again.") : Sentence();
     for (const Sentence& gap : found.gaps)
-        verdict.omit({"gap", gap, Core::tr("If an ACL denies access, authenticate and try again.")});
+        verdict.omit({"gap", gap, remedy});
 
     Outcome outcome;
     outcome.status = exitStatus(verdict, kStatusOk);
     outcome.out = task.json ? jsonLine(summaryJson(found, path)) : summaryText(found, task.environment);
-    if (!verdict.isClean())
-        outcome.err = verdict.summary().english() + "\n" + verdict.remedy().english() + "\n";
+    if (!verdict.isClean()) outcome.err = verdict.summary().english() + "\n";
+    if (verdict.remedy()) outcome.err += verdict.remedy().english() + "\n";
     return outcome;
 }
 

@@ -37,10 +37,12 @@ class Fetcher : public std::enable_shared_from_this<Fetcher> {
             }
 
             std::optional<Summary> summary = kStructures[structure_](reader_, path_);
+            const bool isDenied = reader_.gaps_.contains(Access::Denied);
             std::vector<Sentence> gaps = reader_.takeGaps();
             if (!reader_.queue_.empty()) continue;
             if (summary) {
                 summary->gaps.insert(summary->gaps.end(), gaps.begin(), gaps.end());
+                summary->isDenied = isDenied;
                 return done_(Summarised{std::move(*summary), requests_});
             }
             ++structure_;

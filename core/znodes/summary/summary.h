@@ -69,6 +69,7 @@ struct Summary {
     std::vector<Table> tables = {};
     std::vector<Sentence> warnings = {}; // The problems that the application has.
     std::vector<Sentence> gaps = {};     // The reasons why the summary is incomplete, if it is.
+    bool isDenied = false;               // True if an ACL has caused one of the gaps.
     bool operator==(const Summary&) const = default;
 };
 

@@ -25,6 +25,17 @@ TEST(SummaryCommand, PrintsALockAndReportsWhatItCouldNotRead) {
     EXPECT_EQ(bench.run({"summary", "/none"}).err, "Node does not exist: /none\n");
 }
 
+TEST(SummaryCommand, DoesNotBlameAnAclForALongQueue) {
+    Bench bench;
+    bench.add({"/queue"});
+    for (int number = 1000; number < 1501; ++number)
+        bench.client.znodes["/queue/qn-000000" + std::to_string(number)] = {};
+    bench.client.znodes["/queue"].stat.numChildren = 501;
+
+    EXPECT_EQ(bench.run({"summary", "/queue"}).err,
+              "The summary is incomplete. Only the first 500 of 501 rows are shown.\n");
+}
+
 TEST(SummaryCommand, OmitsAPathThatContainsAPassword) {
     Bench bench;
     bench.add({"/s", "/s/providers", "/s/providers/dubbo%3A%2F%2Fann%3As3cret%40host%2Fs"});
