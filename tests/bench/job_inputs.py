@@ -94,8 +94,8 @@ def yaml_text(size: int, choices: random.Random) -> str:
 
 
 def write_value(folder: pathlib.Path, value: str, other: str) -> list[str]:
-    (folder / "value").write_text(value)
-    (folder / "other").write_text(other)
+    (folder / "value").write_text(value, "utf-8")
+    (folder / "other").write_text(other, "utf-8")
     (folder / "steps").write_text("shell set /data -file other\n")
     return ["shell create /data -file value", "shell create /target -file other"]
 
@@ -108,6 +108,17 @@ def write_lines(folder: pathlib.Path, size: int, choices: random.Random) -> list
 def write_line(folder: pathlib.Path, size: int, choices: random.Random) -> list[str]:
     text = json.dumps({f"t{number}": settings(choices) for number in range(size)})
     return write_value(folder, text, text.replace(".example", ".test"))
+
+
+def write_plain_line(folder: pathlib.Path, size: int, choices: random.Random) -> list[str]:
+    """The editor cannot indent this line. The file "other" differs in three places."""
+    def name() -> str:
+        return "".join(chr(0x4E00 + choices.randrange(3000)) for _ in range(8))
+
+    entries = [f"name={name()}&" + "&".join(f"{key}={value}" for key, value in settings(choices).items()) for _ in range(size)]
+    changed = [entry.replace(".example", ".test") if number % (size // 3 + 1) == size // 4 else entry
+               for number, entry in enumerate(entries)]
+    return write_value(folder, "&".join(entries), "&".join(changed))
 
 
 def write_large_value(folder: pathlib.Path, size: int, choices: random.Random) -> list[str]:
@@ -277,6 +288,7 @@ QUEUE = Input("queue", 5_000, write_queue)  # The children of one znode.
 CHAIN = Input("deep", 50, write_chain)  # The levels of one path.
 LINES = Input("lines", 1_200, write_lines)  # 90 kB of YAML. A quarter of the lines differ in the file "other".
 LINE = Input("line", 950, write_line)  # 90 kB of JSON on one line.
+PLAIN_LINE = Input("Chinese line", 1_100, write_plain_line)  # 90 kB on one line, with Chinese text.
 VERSIONS = Input("versions", 10, write_versions)  # The versions of 120 kB of YAML.
 LARGE_VALUE = Input("large value", 15_000, write_large_value)  # 1 MB of JSON on one line.
 IMAGE = Input("image", 100, write_image)  # A PNG file of 90 kB.
@@ -311,4 +323,4 @@ ATTEMPTS = [Input(name, 20, functools.partial(write_attempts, title, solution.sp
     ("move-the-leader", "Replace the leader without a crash", "split 4 5, wait, heal all, wait"),
     ("smallest-id-wins", "Make server 1 win among five", "crash 2, crash 3, A: set /x 8, crash 4, crash 5, start 2, start 3"))]
 
-TREES, VALUES = [TREE, QUEUE, CHAIN], [LINES, LINE]
+TREES, VALUES = [TREE, QUEUE, CHAIN], [LINES, LINE, PLAIN_LINE]

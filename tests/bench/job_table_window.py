@@ -65,7 +65,7 @@ WINDOW_JOBS = [
            "run window.find; type port; press Return; run value.nextMatch; run value.previousMatch; expect 1 of|2 of"),
     window("show a change", VALUES, "go /data", "replay; expect Version 1"),
     window("History tab", [VERSIONS, *VALUES], f"{EDIT}; replay", "run znode.tab.LabHistoryTab; expect From version"),
-    window("fold and reveal", VALUES, EDIT, "run value.fold; run value.foldAll; run value.secrets"),
+    window("fold and reveal", [LINES, LINE], EDIT, "run value.fold; run value.foldAll; run value.secrets"),
     window("download", [TREE], OPEN, "run znode.download; type .; press Return; click Download"),
     window("Space", [TREE, QUEUE], "run workspace.operate", "run operate.space; click Scan"),
     window("open tabs", [TABS], "", "replay; run connection.next; run connection.previous; run connection.close"),
