@@ -277,8 +277,12 @@ TextChange textsForComparison(const PerSide<ValueDocument>& documents) {
 }
 
 std::size_t comparisonCostOf(const zk::Buffer& before, const zk::Buffer& after) {
+    return comparisonCostOf((before ? decodingCostOf(*before) : 0) + (after ? decodingCostOf(*after) : 0));
+}
+
+std::size_t comparisonCostOf(std::size_t textBytes) {
     constexpr std::size_t kPasses = 8; // Each text is parsed, masked and split into lines several times.
-    return kPasses * ((before ? decodingCostOf(*before) : 0) + (after ? decodingCostOf(*after) : 0));
+    return kPasses * textBytes;
 }
 
 bool needsWholeMask(const std::vector<ValueDocument>& versions, bool showsText) {

@@ -29,6 +29,8 @@ TextChange textsForComparison(const PerSide<ValueDocument>& documents);
 
 // Returns the size to pass to BackgroundTask::run() for decoding, masking and comparing two values.
 std::size_t comparisonCostOf(const zk::Buffer& before, const zk::Buffer& after);
+// Like the overload above, for decoded texts that have this many bytes in total.
+std::size_t comparisonCostOf(std::size_t textBytes);
 
 // Returns true if a view of these versions of a value must mask all of its text. That is the case if a whole
 // version is a secret, or if one has a secret and the view shows hex dumps instead of texts.

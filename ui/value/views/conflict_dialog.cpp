@@ -131,7 +131,7 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     overwrite_->setEnabled(false);
     textBytes_ = sides.base.size() + sides.mine.size() + sides.theirs.size();
     BackgroundTask::run(
-        textBytes_, this, [sides = std::move(sides)] { return compared(sides); },
+        comparisonCostOf(textBytes_), this, [sides = std::move(sides)] { return compared(sides); },
         [this](ComparedSides found) { display(std::move(found)); });
 }
 
@@ -284,7 +284,7 @@ void ConflictDialog::showMerge(const Differences& merged) {
 
 void ConflictDialog::showChoice(std::size_t conflict) {
     BackgroundTask::run(
-        textBytes_, this,
+        comparisonCostOf(textBytes_), this,
         [list = listMerge_, merge = *merge_, conflict] {
             return std::pair(list(merge), merge.lineOf(conflict));
         },

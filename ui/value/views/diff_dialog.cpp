@@ -232,7 +232,7 @@ DiffDialog::DiffDialog(const QString& title, const TextChange& change, const QSt
     column->addWidget(lines_, 1);
     column->addLayout(buttons);
     BackgroundTask::run(
-        change.before.revealed.size() + change.after.revealed.size(), this,
+        comparisonCostOf(change.before.revealed.size() + change.after.revealed.size()), this,
         [change] { return differencesOf(change); }, [this](const Differences& found) { display(found); });
 }
 

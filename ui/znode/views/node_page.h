@@ -125,7 +125,8 @@ class NodePage : public QWidget {
     void recreate();
     void activate(const std::string& path);
     void followTabs();
-    void prepareAll(const std::vector<std::string>& paths, const std::vector<EditedValue>& prepared);
+    void prepareAll(const std::vector<std::string>& paths,
+                    const std::shared_ptr<std::vector<EditedValue>>& prepared);
     void saveEdit(ZnodeEdit* edit);
     void review(ZnodeEdit& edit);
     void prepareWrite(ZnodeEdit& edit, const std::function<void(const ZnodeEdit::Ready&)>& then);

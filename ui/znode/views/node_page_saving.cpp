@@ -27,6 +27,7 @@
 #include <QFile>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QTimer>
 
 namespace viv {
 
@@ -140,23 +141,24 @@ void NodePage::saveAll() {
     std::vector<std::string> paths;
     for (const ZnodeEdit* edit : ZnodeEdits::of(*session_).modified())
         if (!edit->isWriting() && !edit->isMerging()) paths.push_back(edit->path());
-    if (!paths.empty()) prepareAll(paths, {});
+    if (!paths.empty()) prepareAll(paths, std::make_shared<std::vector<EditedValue>>());
 }
 
 // Prepares the first of `paths` that is not in `prepared`, and opens the review after the last one.
-void NodePage::prepareAll(const std::vector<std::string>& paths, const std::vector<EditedValue>& prepared) {
+void NodePage::prepareAll(const std::vector<std::string>& paths,
+                          const std::shared_ptr<std::vector<EditedValue>>& prepared) {
     disconnect(problemOfSaveAll_);
     if (!session_) return;
 
     ZnodeEdits& edits = ZnodeEdits::of(*session_);
-    if (prepared.size() == paths.size()) {
-        ReviewRequest request = saveAllRequest(*session_, prepared);
+    if (prepared->size() == paths.size()) {
+        ReviewRequest request = saveAllRequest(*session_, *prepared);
         if (!edits.aclDrafts().empty())
             request.notes += tr("Unsaved ACLs are not included. Apply each one on its ACL tab.");
         return (new ReviewDialog(std::make_unique<Review>(*session_, std::move(request)), this))->open();
     }
 
-    const std::string& path = paths[prepared.size()];
+    const std::string& path = paths[prepared->size()];
     ZnodeEdit& edit = edits.editOf(path);
     if (edit.isDeleted()) {
         openInEditor(path);
@@ -171,9 +173,14 @@ void NodePage::prepareAll(const std::vector<std::string>& paths, const std::vect
             editor().showProblem(problem);
         });
     prepareWrite(edit, [this, paths, prepared, path, base = edit.base().stat](const ZnodeEdit::Ready& ready) {
-        std::vector<EditedValue> values = prepared;
-        values.push_back({path, base, ready->bytes});
-        prepareAll(paths, values);
+        prepared->push_back({path, base, ready->bytes});
+
+        // Checking a value of a few kilobytes takes a millisecond, so many of them would freeze the window.
+        constexpr std::size_t kQuickBytes = 2048;
+        if (ready->bytes.value().size() <= kQuickBytes) return prepareAll(paths, prepared);
+        QTimer::singleShot(0, this, [this, session = session_, paths, prepared] {
+            if (session == session_) prepareAll(paths, prepared);
+        });
     });
 }
 
@@ -269,7 +276,7 @@ void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk
     if (!session_) return;
 
     BackgroundTask::run(
-        (before ? before->size() : 0) + (after ? after->size() : 0), this,
+        comparisonCostOf((before ? before->size() : 0) + (after ? after->size() : 0)), this,
         [before, after, decodeText = edit.textDecoder(), reading = edit.reading(),
          storageChanges = storageComparison(*session_, edit.path(), before, after)] {
             return TextChange{displayText({before, reading}, decodeText(before)),
