@@ -19,6 +19,7 @@ namespace viv {
 namespace {
 
 constexpr int kBeforeChange = QsciScintilla::SC_MOD_BEFOREINSERT | QsciScintilla::SC_MOD_BEFOREDELETE;
+constexpr int kInsertion = QsciScintilla::SC_MOD_INSERTTEXT;
 constexpr int kAnything = QsciScintilla::SC_MODEVENTMASKALL;
 constexpr std::size_t kStretch = 2 * 1024 * 1024; // bytes that are put in in one turn
 
@@ -28,6 +29,10 @@ std::string_view contentOf(const QsciScintilla& view) {
     const auto* bytes =
         static_cast<const char*>(view.SendScintillaPtrResult(QsciScintilla::SCI_GETCHARACTERPOINTER));
     return bytes == nullptr ? std::string_view() : std::string_view(bytes, length);
+}
+
+bool isTooLargeToColour(std::string_view utf8) {
+    return utf8.size() > CodeEditor::kColouredBytes || longestLineOf(utf8) > CodeEditor::kColouredLine;
 }
 
 } // namespace
@@ -69,7 +74,9 @@ class CodeEditor::TextView : public QsciScintilla {
             [&](const QByteArray& masked) { return QsciScintilla::toMimeData(masked, rectangular); });
     }
     QByteArray fromMimeData(const QMimeData* source, bool& rectangular) const override {
-        return editor_.textToPaste(QsciScintilla::fromMimeData(source, rectangular), *source);
+        QByteArray text = editor_.textToPaste(QsciScintilla::fromMimeData(source, rectangular), *source);
+        if (!isReadOnly()) editor_.makeRoomFor({text.constData(), std::size_t(text.size())});
+        return text;
     }
     void paintEvent(QPaintEvent* event) override {
         QsciScintilla::paintEvent(event);
@@ -148,7 +155,9 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->SendScintilla(QsciScintilla::SCI_SETSCROLLWIDTH, 1UL);
     sci_->SendScintilla(QsciScintilla::SCI_SETSCROLLWIDTHTRACKING, 1UL);
     sci_->SendScintilla(QsciScintilla::SCI_SETLAYOUTCACHE, ulong(QsciScintilla::SC_CACHE_PAGE));
-    connect(sci_, &QsciScintilla::SCN_STYLENEEDED, this, &CodeEditor::styleLongLines);
+    connect(sci_, &QsciScintilla::SCN_MODIFIED, this, [this](int at, int what, const char*, int length) {
+        if ((what & kInsertion) != 0) styleLongLines({std::size_t(at), std::size_t(at + length)});
+    });
     sci_->indicatorDefine(QsciScintilla::SquiggleIndicator, kFaultIndicator);
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kFoundIndicator);
     sci_->setIndicatorDrawUnder(true, kFoundIndicator);
@@ -221,6 +230,7 @@ void CodeEditor::setText(std::string_view utf8) {
         sci_->setWrapMode(QsciScintilla::WrapNone); // what is put in would be wrapped at once
         sci_->SendScintilla(QsciScintilla::SCI_SETUNDOCOLLECTION, 0UL);
         sci_->SendScintilla(QsciScintilla::SCI_CLEARALL);
+        setPlainForSize(isTooLargeToColour(utf8));
         append(utf8.substr(0, kStretch));
         line = std::min(line, sci_->lines() - 1);
         const long position = sci_->SendScintilla(QsciScintilla::SCI_FINDCOLUMN, ulong(line), long(column));
@@ -237,24 +247,31 @@ void CodeEditor::setText(std::string_view utf8) {
                      : onlyCr ? QsciScintilla::EolMac
                               : QsciScintilla::EolUnix);
     markFault({});
-    const bool plain = utf8.size() > kColouredBytes || longestLineOf(utf8) > kColouredLine;
-    const bool wraps = !plain && utf8.size() <= kWrappedBytes;
-    sci_->setWrapMode(wraps ? QsciScintilla::WrapWord : QsciScintilla::WrapNone);
-    sci_->setBraceMatching(plain ? QsciScintilla::NoBraceMatch : QsciScintilla::SloppyBraceMatch);
-    static_cast<TextView*>(sci_)->setLarge(plain);
-    // QScintilla copies what changes for those who hear of it: not in a large text.
-    sci_->SendScintilla(QsciScintilla::SCI_SETMODEVENTMASK,
-                        (unsigned long)(plain ? kBeforeChange : kAnything));
-    if (plain != plainForSize_) {
-        plainForSize_ = plain;
-        const Syntax syntax = syntax_;
-        syntax_ = Syntax::Plain;
-        setSyntax(syntax);
-    }
+    if (!plainForSize_ && utf8.size() <= kWrappedBytes) sci_->setWrapMode(QsciScintilla::WrapWord);
     filled_ = std::min(utf8.size(), kStretch);
     text_ = filled_ < utf8.size() ? std::string(utf8) : std::string();
     Q_EMIT textChanged();
     isWhole() ? finish() : fillOn_.start();
+}
+
+void CodeEditor::setPlainForSize(bool plain) {
+    if (std::exchange(plainForSize_, plain) == plain) return;
+
+    sci_->setBraceMatching(plain ? QsciScintilla::NoBraceMatch : QsciScintilla::SloppyBraceMatch);
+    static_cast<TextView*>(sci_)->setLarge(plain);
+    // Each kind of notification costs time for each change, so a large text has only the necessary ones.
+    sci_->SendScintilla(QsciScintilla::SCI_SETMODEVENTMASK,
+                        ulong(plain ? kBeforeChange | kInsertion : kAnything));
+    setSyntax(std::exchange(syntax_, Syntax::Plain));
+}
+
+// If an edit is about to insert a large text, turns off the colours, folding and wrapping until setText().
+void CodeEditor::makeRoomFor(std::string_view utf8) {
+    if (plainForSize_ || !isTooLargeToColour(utf8)) return;
+
+    if (sci_->SendScintilla(QsciScintilla::SCI_GETALLLINESVISIBLE) == 0) toggleAllFolds();
+    sci_->setWrapMode(QsciScintilla::WrapNone);
+    setPlainForSize(true);
 }
 
 void CodeEditor::append(std::string_view utf8) {
@@ -262,6 +279,7 @@ void CodeEditor::append(std::string_view utf8) {
     sci_->SendScintilla(QsciScintilla::SCI_SETMODEVENTMASK, 0UL); // nobody has to hear of it
     sci_->SendScintilla(QsciScintilla::SCI_APPENDTEXT, std::uintptr_t(utf8.size()), utf8.data());
     sci_->SendScintilla(QsciScintilla::SCI_SETMODEVENTMASK, (unsigned long)told);
+    styleLongLines({textSize() - utf8.size(), textSize()});
 }
 
 void CodeEditor::fillOn() {
@@ -290,6 +308,7 @@ void CodeEditor::onceWhole(std::function<void()> act) {
 
 void CodeEditor::replaceText(std::string_view utf8) {
     static_cast<TextView*>(sci_)->cancelComposition();
+    makeRoomFor(utf8);
 
     // Whole lines that are the same at both ends stay.
     const std::string_view now = view();
@@ -309,6 +328,7 @@ void CodeEditor::replaceText(std::string_view utf8) {
         sci_->setReadOnly(false); // what is locked is not changed by a program either
         sci_->SendScintilla(QsciScintilla::SCI_SETTARGETRANGE, (unsigned long)from, long(now.size() - same));
         sci_->SendScintilla(QsciScintilla::SCI_REPLACETARGET, std::uintptr_t(other.size()), other.data());
+        styleLongLines({from, from + other.size()});
         sci_->setReadOnly(isLocked);
     }
     fitMargin();

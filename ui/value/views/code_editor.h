@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+class QHBoxLayout;
 class QMimeData;
 class QsciLexer;
 class QPushButton;
@@ -79,6 +80,7 @@ class CodeEditor : public QWidget {
     // clicks a button, which appears below the text. If `counterpart` has the aligned lines of another
     // text, the words that differ from it are marked too. The view scrolls to the first change.
     // A click or Space on a placeholder replaces it with its omitted lines, which requires setLineNumbers().
+    // Very long lines are shortened to their changes, until the user clicks another button.
     void showMasked(const zk::summary::DisplayText& text, const std::vector<std::pair<int, Mark>>& marks,
                     const zk::summary::DisplayText& counterpart = {}, std::vector<OmittedLines> omitted = {});
     // Reveals the secrets of the text that showMasked() has shown, as its button does.
@@ -153,6 +155,7 @@ class CodeEditor : public QWidget {
     static constexpr int kFaultIndicator = 8, kFoundIndicator = 9, kChangeIndicator = 10, kLinkIndicator = 11;
 
     static constexpr int kAddedIndicator = 20, kRemovedIndicator = 21; // They mark words in such lines.
+    static constexpr int kOmissionIndicator = 22;
     static constexpr int kCheckMargin = 1, kFoldMargin = 2;
     // These markers follow those of Mark. The grey background covers theirs.
     static constexpr int kGreyMarker = 3, kUncheckedMarker = 4, kCheckedMarker = 5;
@@ -167,11 +170,12 @@ class CodeEditor : public QWidget {
         std::vector<OmittedLines> omitted;
         // Each entry has a placeholder that was expanded, and the number of lines that this added.
         std::vector<std::pair<int, int>> expansions = {};
-        bool isRevealed = false;
+        bool isRevealed = false, showsWholeLines = false;
     };
 
     void showListing();
-    void showRevealButton();
+    void showListingButtons(bool hasShortenedLines);
+    QPushButton* addListingButton(const QString& text);
     void expandOmittedLines(int line);
     int lineAfterExpansions(int line) const;
     void setUpMargins();
@@ -193,7 +197,9 @@ class CodeEditor : public QWidget {
                           const std::function<QMimeData*(const QByteArray&)>& encode) const;
     QByteArray textToPaste(const QByteArray& text, const QMimeData& source);
     void paintChips();
-    void styleLongLines(int end);
+    void setPlainForSize(bool plain);
+    void makeRoomFor(std::string_view utf8);
+    void styleLongLines(TextRange inserted);
     void findYamlBlocks();
 
     QsciScintilla* sci_;
@@ -201,7 +207,9 @@ class CodeEditor : public QWidget {
     Listing listing_;
     std::vector<int> lineNumbers_;
     std::vector<CheckBox> checkBoxes_;
-    QPushButton* reveal_ = nullptr; // Created when showMasked() first needs it.
+    // These are created when showMasked() first needs them.
+    QHBoxLayout* listingButtons_ = nullptr;
+    QPushButton *reveal_ = nullptr, *showWholeLines_ = nullptr;
     QFont letters_;
     bool hasChanged_ = false;
     QTimer tellChange_;      // in the next turn, where nothing has told it before

@@ -1,6 +1,7 @@
 // The syntax highlighting, colours and font of CodeEditor.
 #include "ui/value/views/code_editor.h"
 
+#include "lines/character_runs.h"
 #include "lines/line_diff.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/scintilla.h"
@@ -127,6 +128,8 @@ void CodeEditor::colour() {
     sci_->setUnmatchedBraceBackgroundColor(theme.ground);
 
     sci_->setIndicatorForegroundColor(theme.crashed, kFaultIndicator);
+    sci_->indicatorDefine(QsciScintilla::TextColorIndicator, kOmissionIndicator);
+    sci_->setIndicatorForegroundColor(theme.accent, kOmissionIndicator);
     QColor match = theme.looking;
     match.setAlpha(64); // QScintilla fills the box with the colour's own opacity.
     sci_->setIndicatorForegroundColor(match, kFoundIndicator);
@@ -152,36 +155,25 @@ void CodeEditor::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange) setLetters(letters_);
 }
 
-// Scintilla measures a whole line again after each edit, which takes a second for a megabyte. It caches the
-// widths of short runs of one style, so alternating two equal styles makes that over ten times as fast.
-void CodeEditor::styleLongLines(int end) {
-    constexpr std::size_t kLongLine = 16 * 1024, kBytesPerOtherCharacter = 100;
-    constexpr unsigned char kFirstLeadByte = 0xC0, kFirstLeadByteOfChips = 0xF3;
-    if (lexer_) return;
+// Scintilla measures a whole line again after each edit, which takes up to a second for a megabyte. It caches
+// the widths of short runs of one style, so alternating two equal styles makes that over ten times as fast.
+// Scintilla measures new text before it requests styles, so they must be set as soon as the text is inserted.
+void CodeEditor::styleLongLines(TextRange inserted) {
+    constexpr std::size_t kLongLine = 16 * 1024;
+    constexpr long kCachedRuns = 32'749; // This prime leaves room for the common Chinese characters.
+    if (lexer_ || inserted.end - inserted.begin < kLongLine) return;
 
-    const long styled = sci_->SendScintilla(QsciScintilla::SCI_GETENDSTYLED);
-    const long firstLine = sci_->SendScintilla(QsciScintilla::SCI_LINEFROMPOSITION, ulong(styled));
-    const auto begin =
-        std::size_t(sci_->SendScintilla(QsciScintilla::SCI_POSITIONFROMLINE, ulong(firstLine)));
     const std::string_view text = view();
-
-    for (const std::string_view line : zk::lines::linesOf(text.substr(begin, std::size_t(end) - begin))) {
+    for (const std::string_view line :
+         zk::lines::linesOf(text.substr(inserted.begin, inserted.end - inserted.begin))) {
         if (line.size() < kLongLine) continue;
 
-        // Other scripts have too many characters for the cache, and may need their neighbours to be shaped.
-        std::string styles(line.size(), 0);
-        std::size_t otherCharacters = 0;
-        for (std::size_t at = 0; at < line.size(); ++at) {
-            const auto byte = static_cast<unsigned char>(line[at]);
-            if (byte < 0x80) styles[at] = char(at % 2);
-            if (byte >= kFirstLeadByte && byte < kFirstLeadByteOfChips) ++otherCharacters;
-        }
-        if (otherCharacters * kBytesPerOtherCharacter > line.size()) continue;
-
+        if (sci_->SendScintilla(QsciScintilla::SCI_GETPOSITIONCACHE) != kCachedRuns)
+            sci_->SendScintilla(QsciScintilla::SCI_SETPOSITIONCACHE, ulong(kCachedRuns));
+        const std::string styles = zk::lines::alternatingRuns(line);
         sci_->SendScintilla(QsciScintilla::SCI_STARTSTYLING, ulong(line.data() - text.data()));
         sci_->SendScintilla(QsciScintilla::SCI_SETSTYLINGEX, styles.size(), styles.data());
     }
-    sci_->SendScintilla(QsciScintilla::SCI_STARTSTYLING, ulong(end));
 }
 
 } // namespace viv

@@ -3,11 +3,12 @@
 
 #include "lines/line_diff.h"
 #include "ui/common/views/style.h"
+#include "ui/value/models/shortened_lines.h"
 #include "ui/value/views/scintilla.h"
 
+#include <QBoxLayout>
 #include <QDeadlineTimer>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <map>
@@ -44,29 +45,40 @@ void CodeEditor::showMasked(const zk::summary::DisplayText& text,
     sci_->setCaretLineVisible(false); // It would cover the colour of a marked line.
     sci_->setExtraAscent(zoomed(4));
     sci_->setExtraDescent(zoomed(4));
+    // This centres a change that is beyond the right edge.
+    sci_->SendScintilla(QsciScintilla::SCI_SETXCARETPOLICY,
+                        ulong(QsciScintilla::CARET_JUMPS | QsciScintilla::CARET_EVEN));
     listing_ = {text, counterpart, marks, std::move(omitted)};
     checkBoxes_.clear();
     showListing();
 }
 
 void CodeEditor::showListing() {
-    const std::string& shown = listing_.isRevealed ? listing_.text.revealed : listing_.text.masked;
-    const std::string& other =
-        listing_.isRevealed ? listing_.counterpart.revealed : listing_.counterpart.masked;
+    constexpr std::size_t kLongestListedLine = 4096;
+    const auto form =
+        listing_.isRevealed ? &zk::summary::DisplayText::revealed : &zk::summary::DisplayText::masked;
+    const ShortenedLines shortened =
+        shortenLongLines(listing_.text.*form, listing_.counterpart.*form,
+                         listing_.showsWholeLines ? kLongestLine : kLongestListedLine);
+    const std::string &shown = shortened.text, &other = shortened.counterpart;
 
     clearMarks();
     setText(shown);
-    onceWhole([this] {
+    onceWhole([this, notes = shortened.notes] {
         numberLines();
         for (const OmittedLines& each : listing_.omitted)
             sci_->fillIndicatorRange(each.placeholder, 0, each.placeholder + 1, 0, kLinkIndicator);
+
+        sci_->SendScintilla(QsciScintilla::SCI_SETINDICATORCURRENT, kOmissionIndicator);
+        for (const auto& [begin, end] : notes)
+            sci_->SendScintilla(QsciScintilla::SCI_INDICATORFILLRANGE, ulong(begin), long(end - begin));
     });
     for (const auto& [line, mark] : listing_.marks)
         markLine(line, mark);
     showCheckBoxes();
-    showRevealButton();
+    showListingButtons(!shortened.notes.empty());
 
-    if (!other.empty() && isWhole()) markChangedWords(shown, other);
+    if (isWhole()) markChangedWords(shown, other);
     if (const auto start = startOfFirstChange(shown, other, listing_.marks))
         onceWhole([this, start] { sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(*start)); });
 }
@@ -75,23 +87,46 @@ void CodeEditor::revealSecrets() {
     if (!std::exchange(listing_.isRevealed, true)) showListing();
 }
 
-void CodeEditor::showRevealButton() {
-    const bool isNeeded = listing_.text.hasSecret() && !listing_.isRevealed;
-    if (reveal_ == nullptr && !isNeeded) return;
+void CodeEditor::showListingButtons(bool hasShortenedLines) {
+    const bool offersWholeLines = hasShortenedLines && !listing_.showsWholeLines;
+    if (offersWholeLines && showWholeLines_ == nullptr) {
+        showWholeLines_ = addListingButton(tr("Show whole lines"));
+        connect(showWholeLines_, &QPushButton::clicked, this, [this] {
+            listing_.showsWholeLines = true;
+            showListing();
+        });
+    }
 
-    if (reveal_ == nullptr) {
-        reveal_ = new QPushButton(tr("Reveal secrets"), this);
-        reveal_->setAutoDefault(false);
-        reveal_->setFocusPolicy(Qt::TabFocus); // A click leaves the focus where the user is working.
-        makeLink(*reveal_);
-        static_cast<QVBoxLayout*>(layout())->addWidget(reveal_, 0, Qt::AlignRight);
+    const bool offersSecrets = listing_.text.hasSecret() && !listing_.isRevealed;
+    if (offersSecrets && reveal_ == nullptr) {
+        reveal_ = addListingButton(tr("Reveal secrets"));
         connect(reveal_, &QPushButton::clicked, this, [this] {
             revealSecrets();
             Q_EMIT secretsRevealed();
         });
     }
-    if (reveal_->hasFocus()) setFocus();
-    reveal_->setVisible(isNeeded);
+
+    for (const auto& [button, isNeeded] :
+         {std::pair(showWholeLines_, offersWholeLines), {reveal_, offersSecrets}}) {
+        if (button == nullptr) continue;
+        if (button->hasFocus()) setFocus();
+        button->setVisible(isNeeded);
+    }
+}
+
+QPushButton* CodeEditor::addListingButton(const QString& text) {
+    if (listingButtons_ == nullptr) {
+        listingButtons_ = new QHBoxLayout;
+        listingButtons_->addStretch(1);
+        static_cast<QVBoxLayout*>(layout())->addLayout(listingButtons_);
+    }
+
+    auto* button = new QPushButton(text, this);
+    button->setAutoDefault(false);
+    button->setFocusPolicy(Qt::TabFocus); // A click leaves the focus where the user is working.
+    makeLink(*button);
+    listingButtons_->addWidget(button);
+    return button;
 }
 
 void CodeEditor::expandOmittedLines(int line) {

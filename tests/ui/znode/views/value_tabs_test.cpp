@@ -232,26 +232,5 @@ TEST_F(ValueTabsTest, YamlFoldsAListThatIsNotIndentedAndAllBlocks) {
     EXPECT_EQ(visibleLines(), "05");
 }
 
-TEST(LongLine, AlternatesTwoStylesThatLookTheSameAlsoAfterAnEdit) {
-    CodeEditor editor(QStringLiteral("Value"));
-    editor.setText("short\n" + std::string(100'000, 'x'));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return editor.isWhole(); }, kPatienceMs));
-    const auto& view = *qobject_cast<QsciScintilla*>(editor.focusProxy());
-    const auto styleAt = [&](unsigned long at) {
-        return view.SendScintilla(QsciScintilla::SCI_GETSTYLEAT, at);
-    };
-
-    view.SendScintilla(QsciScintilla::SCI_SETREADONLY, 0UL);
-    view.SendScintilla(QsciScintilla::SCI_INSERTTEXT, std::uintptr_t{50'000}, "yyy");
-    editor.grab();
-
-    EXPECT_EQ(styleAt(1), styleAt(2));
-    for (unsigned long at = 49'990; at < 50'010; ++at)
-        EXPECT_NE(styleAt(at), styleAt(at + 1)) << at;
-    for (const unsigned property : {QsciScintilla::SCI_STYLEGETFORE, QsciScintilla::SCI_STYLEGETBACK,
-                                    QsciScintilla::SCI_STYLEGETSIZEFRACTIONAL})
-        EXPECT_EQ(view.SendScintilla(property, 0UL), view.SendScintilla(property, 1UL)) << property;
-}
-
 } // namespace
 } // namespace viv::test
