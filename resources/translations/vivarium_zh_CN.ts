@@ -14747,6 +14747,17 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
 </context>
 <context>
+    <name>OmissionNote</name>
+    <message>
+        <source>[… %1 omitted, with more changes …]</source>
+        <translation>[… 已省略 %1，其中还有更改 …]</translation>
+    </message>
+    <message>
+        <source>[… %1 omitted …]</source>
+        <translation>[… 已省略 %1 …]</translation>
+    </message>
+</context>
+<context>
     <name>Operation</name>
     <message>
         <source>Heartbeat</source>
@@ -19330,6 +19341,10 @@ The rest of the value cannot be shown. %1</source>
 </context>
 <context>
     <name>viv::CodeEditor</name>
+    <message>
+        <source>Show whole lines</source>
+        <translation>显示完整的行</translation>
+    </message>
     <message>
         <source>Reveal secrets</source>
         <translation>显示敏感信息</translation>
