@@ -167,7 +167,7 @@ void SummaryView::showTables() {
         auto& table = static_cast<Table&>(*tables_->widget(int(index)));
         SummaryTableModel& model = *models_[index];
         const bool wasEmpty = rebuilt || model.rowCount() == 0;
-        const std::vector<int> before = summaryColumnWidths(table, model);
+        const std::vector<int> before = wasEmpty ? std::vector<int>() : summaryColumnWidths(table, model);
         model.setTable(summary_.tables[index]);
         table.setHeaderHidden(false);
         table.setEmptyText(summary_.gaps.empty() ? tr("There are no entries.") : tr("No entries were read."));
