@@ -247,7 +247,7 @@ void CodeEditor::setText(std::string_view utf8) {
                      : onlyCr ? QsciScintilla::EolMac
                               : QsciScintilla::EolUnix);
     markFault({});
-    if (!plainForSize_ && utf8.size() <= kWrappedBytes) sci_->setWrapMode(QsciScintilla::WrapWord);
+    if (utf8.size() <= kWrappedBytes) sci_->setWrapMode(QsciScintilla::WrapWord);
     filled_ = std::min(utf8.size(), kStretch);
     text_ = filled_ < utf8.size() ? std::string(utf8) : std::string();
     Q_EMIT textChanged();

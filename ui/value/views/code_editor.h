@@ -32,7 +32,7 @@ class CodeEditor : public QWidget {
   public:
     // What is larger, or has a longer line, is not coloured, and long before that not wrapped: that holds up
     // the window for longest, as when a new layout of the whole is undone.
-    static constexpr std::size_t kColouredBytes = 512 * 1024, kColouredLine = 64 * 1024,
+    static constexpr std::size_t kColouredBytes = 512 * 1024, kColouredLine = 32 * 1024,
                                  kWrappedBytes = 32 * 1024;
     // A line of more bytes must not be displayed, because the view measures each line as a whole.
     static constexpr std::size_t kLongestLine = 1024 * 1024;

@@ -80,7 +80,12 @@ void CodeEditor::showListing() {
 
     if (isWhole()) markChangedWords(shown, other);
     if (const auto start = startOfFirstChange(shown, other, listing_.marks))
-        onceWhole([this, start] { sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(*start)); });
+        onceWhole([this, start] {
+            // Without this message, Scintilla would keep wrapping as for the previous text until it draws.
+            if (sci_->wrapMode() == QsciScintilla::WrapNone)
+                sci_->SendScintilla(QsciScintilla::SCI_ENSUREVISIBLE, 0UL);
+            sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(*start));
+        });
 }
 
 void CodeEditor::revealSecrets() {

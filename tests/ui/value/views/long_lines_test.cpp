@@ -75,6 +75,7 @@ TEST_F(LongLines, AreShortenedToTheirChangesUntilTheUserWantsThemWhole) {
         EXPECT_TRUE(shows(part)) << part;
     EXPECT_FALSE(shows("more changes"));
 
+    editor.grab(); // Drawing wraps the lines.
     ASSERT_NE(visibleButton("Show whole lines"), nullptr);
     visibleButton("Show whole lines")->click();
     EXPECT_EQ(editor.text(), "- " + line + "\n+ " + edited + "\n");
