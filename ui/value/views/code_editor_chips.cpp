@@ -169,6 +169,8 @@ void CodeEditor::paintChips() {
             int(sci_->SendScintilla(QsciScintilla::SCI_POINTXFROMPOSITION, 0UL, long(chip))) + 1,
             int(sci_->SendScintilla(QsciScintilla::SCI_POINTYFROMPOSITION, 0UL, long(chip))) + 1,
             int(width) + 0.5, sci_->textHeight(0) - 2);
+        if (!area.intersects(sci_->viewport()->rect())) continue; // A long line can have thousands of chips.
+
         const bool isSelected = selected.begin <= chip && chip < selected.end;
         painter.setBrush(isSelected ? theme.accent : mixed(theme.ground, theme.quiet, 0.16));
         painter.drawRoundedRect(area, 3, 3);
