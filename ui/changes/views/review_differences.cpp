@@ -7,6 +7,7 @@
 #include "ui/changes/models/znode_edits.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/value/models/acl_model.h"
+#include "ui/value/models/compare_text.h"
 #include "ui/value/models/line_changes.h"
 #include "ui/value/views/diff_dialog.h"
 
@@ -54,7 +55,7 @@ void ReviewDifferences::showRow(std::optional<std::size_t> index) {
                 text->masked = text->revealed;
 
         BackgroundTask::run(
-            change.before.revealed.size() + change.after.revealed.size(), comparison_.get(),
+            comparisonCostOf(change.before.revealed.size() + change.after.revealed.size()), comparison_.get(),
             [change] { return differencesOf(change); },
             [this](const Differences& found) { showDifferences(*this, found); });
     };

@@ -9,6 +9,7 @@
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
+#include "ui/value/models/compare_text.h"
 #include "ui/value/views/diff_dialog.h"
 
 #include <QCoreApplication>
@@ -113,7 +114,7 @@ QWidget* makeChangeView(const TextChange& change, QWidget* parent) {
     column->addWidget(lines, 1);
 
     BackgroundTask::run(
-        change.before.revealed.size() + change.after.revealed.size(), lines,
+        comparisonCostOf(change.before.revealed.size() + change.after.revealed.size()), lines,
         [change] { return differencesOf(change); },
         [count, lines](const Differences& found) {
             count->setText(differenceCountText(found));
