@@ -11749,10 +11749,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请与完整的导出文件比较。</translation>
     </message>
     <message>
-        <source>The ACLs of %1 {znode|znodes} were not compared, because the file or folder has none.</source>
-        <translation>有 %1 个节点的 ACL 未比较，因为文件或文件夹中没有 ACL。</translation>
-    </message>
-    <message>
         <source>%1 {parent was|parents were} not compared, because the file has only {its|their} descendants.</source>
         <translation>有 %1 个父节点未比较，因为文件中只有其后代节点。</translation>
     </message>
@@ -13693,6 +13689,22 @@ Nothing was changed. To proceed anyway, add --%2.</source>
     <message>
         <source>its ACL cannot be compared or restored, because its password digests are hidden</source>
         <translation>其密码摘要已被隐藏，因此无法比较或恢复它的 ACL</translation>
+    </message>
+    <message>
+        <source>%1 is in use by Apache ZooKeeper (process %2), and two servers would destroy each other&apos;s writes. Stop that process. To run both, copy its data and its zoo.cfg, and edit only the copy.</source>
+        <translation>%1 正被 Apache ZooKeeper（进程 %2）使用，两台服务器会互相破坏对方的写入。请停止该进程。如果要同时运行两者，请复制它的数据和 zoo.cfg，并且只修改副本。</translation>
+    </message>
+    <message>
+        <source>%1 znodes are near this limit, and only the closest are reported.</source>
+        <translation>有 %1 个节点接近此上限，这里只报告最接近的几个。</translation>
+    </message>
+    <message>
+        <source>The ACLs of %1 {znode|znodes} were not compared, because one side is a folder, or a file without ACLs.</source>
+        <translation>%1 个节点的 ACL 未比较，因为有一侧是文件夹，或是不含 ACL 的文件。</translation>
+    </message>
+    <message>
+        <source>registered</source>
+        <translation>已注册</translation>
     </message>
 </context>
 <context>
