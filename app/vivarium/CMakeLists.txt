@@ -30,7 +30,7 @@ add_library(vivarium_console OBJECT ${headers} background_labs.cpp console.cpp c
 set_target_properties(vivarium_console PROPERTIES AUTOMOC ON)
 zk_resources(vivarium_console ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
-target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
+target_link_libraries(vivarium_console PUBLIC zk_options zk::lab zk::views)
 
 zk_program(vivarium SOURCES export_command.cpp main.cpp DEPENDS examine launch monitor project sim views EXTERNAL vivarium_console)
 if(APPLE)
