@@ -163,6 +163,8 @@ void ElectionNarrator::narrate(const Event& event, ElectionScene& scene) {
         if (received != nullptr) step.messages = {messageOf(event)};
         startChangeFrom(step.servers[event.server], event.server, before.sent);
         changes_[event.server] = step;
+        const bool returnsToSentVote = before.sent && before.sent->leader == candidateOf(server);
+        if (returnsToSentVote && !server.polls) changes_.erase(event.server);
         if (server.polls) confirmChange(event.server, *server.vote);
     } else if (sent == nullptr || !noteFirstVote(event, before, scene)) {
         return;
@@ -269,20 +271,23 @@ void ElectionNarrator::changeState(const Event& event, const SceneServer& before
 // Adds a server's first vote to the step in which it became LOOKING. Returns false for any later vote.
 bool ElectionNarrator::noteFirstVote(const Event& event, const SceneServer& before,
                                      const ElectionScene& scene) {
-    if (!current_) return false;
+    if (!current_ || current_->steps.empty() || !current_->steps.back().isVoting()) return false;
     const Sid sid = event.server;
     const auto looking =
         std::find_if(current_->steps.rbegin(), current_->steps.rend(), [sid](const ReplayStep& step) {
             return !step.isVoting() || step.servers.contains(sid);
         });
-    if (looking == current_->steps.rend() || !looking->isVoting() || looking->servers.at(sid).vote)
-        return false;
+
+    // Another server's revoked decision can separate that step from the vote.
+    const bool hasStep = looking != current_->steps.rend() && looking->isVoting();
+    std::optional<trace::Vote> separated;
+    std::optional<trace::Vote>& first = hasStep ? looking->servers.at(sid).vote : separated;
+    if (first) return false;
 
     const trace::Vote& sent = event.as<trace::VoteSent>()->vote;
-    std::optional<trace::Vote>& first = looking->servers.at(sid).vote;
     if (sent.leader == sid) {
         first = sent;
-        return true;
+        return hasStep;
     }
 
     // Every voter starts from a vote for itself, but it can adopt a better one before it has sent that.

@@ -494,6 +494,46 @@ TEST(Replays, AChangeIsShownIfANewerRoundConfirmsItInTheSameTurn) {
               1);
 }
 
+TEST(Replays, AReturnToTheSentVoteInTheSameTurnIsNoChange) {
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    const auto at = &SimulatedClassroom::at;
+    Recording recording;
+    recording.begin(SimulatedClassroom(7).ensemble.servers(), {});
+    recording.recordEvents({{at(0), {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {at(0), {}, 1, zk::trace::VoteSent{2, kLooking, {1, {}, 1, 0}}},
+                            {at(1), {}, 1, zk::trace::VoteReceived{5, kLooking, {5, {}, 1, 0}}},
+                            {at(1), {}, 1, zk::trace::VoteSent{2, kLooking, {5, {}, 1, 0}}},
+                            {at(2), {}, 1, zk::trace::VoteReceived{4, kLooking, {4, {}, 2, 0}}},
+                            {at(2), {}, 1, zk::trace::VoteReceived{4, kLooking, {5, {}, 2, 0}}},
+                            {at(2), {}, 1, zk::trace::VoteSent{2, kLooking, {5, {}, 2, 0}}}});
+    const Replay& replay = recording.elections().at(0);
+    const auto change = std::ranges::find(replay.steps, ReplayStep::Kind::VoteChange, &ReplayStep::kind);
+    ASSERT_NE(change, replay.steps.end());
+    EXPECT_EQ(
+        drawnTexts(frameOfStep(recording, replay, *change), QStringLiteral("vote:1")).value(4).toStdString(),
+        "larger ID: 5 > 1");
+}
+
+TEST(Replays, AFirstVoteThatFollowsARevokedDecisionStartsFromTheServerItself) {
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    const auto at = &SimulatedClassroom::at;
+    Recording recording;
+    recording.begin(SimulatedClassroom(5).ensemble.servers(), {});
+    recording.recordEvents(
+        {{at(0), {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+         {at(1), {}, 4, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+         {at(2), {}, 4, zk::trace::ElectionDecided{zk::trace::ServerState::Leading, {4, {}, 1, 0}}},
+         {at(3), {}, 4, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+         {at(4), {}, 4, zk::trace::VoteSent{2, kLooking, {4, {}, 2, 0}}},
+         {at(5), {}, 1, zk::trace::VoteSent{2, kLooking, {5, {}, 2, 0}}}});
+    const Replay& replay = recording.elections().at(0);
+    const auto change = std::ranges::find(replay.steps, ReplayStep::Kind::VoteChange, &ReplayStep::kind);
+    ASSERT_NE(change, replay.steps.end());
+    EXPECT_EQ(
+        drawnTexts(frameOfStep(recording, replay, *change), QStringLiteral("vote:1")).value(3).toStdString(),
+        "1 → 5");
+}
+
 // Server 3 starts only after server 1 has changed its vote, and its own vote is reported last.
 TEST(Replays, TheVotesHaveFixedStagesWhicheverServerIsSlow) {
     using enum ReplayStep::Kind;
