@@ -134,12 +134,15 @@ struct ValueRewriter {
         return Buffer(std::move(*bytes));
     }
 
-    // The value is decoded even if it looks like text, because a codec rule may apply to it.
+    // The value is decoded even if it looks like text, because a codec rule may apply to it. No codec stores
+    // another text as a JSON object in ASCII.
     EditableValue open(const acts::Image& znode) const {
-        if (!options.decode || !options.encode) return openWithoutCodecs(znode.path, znode.bytes.value());
+        const std::string& bytes = znode.bytes.value();
+        if (!options.decode || !options.encode) return openWithoutCodecs(znode.path, bytes);
 
-        Content content = options.decode(znode.path, znode.bytes.value());
-        if (!content.isText || content.problem) return openWithoutCodecs(znode.path, znode.bytes.value());
+        const bool isAsciiObject = bytes.starts_with("{\"") && isAsciiWithLineFeeds(bytes);
+        Content content = isAsciiObject ? Content{bytes, true} : options.decode(znode.path, bytes);
+        if (!content.isText || content.problem) return openWithoutCodecs(znode.path, bytes);
         const bool isVerbatim = content.bytes == znode.bytes && isAsciiWithLineFeeds(content.bytes);
         return {std::move(content),
                 [this, &znode, isVerbatim](const std::string& edited) -> Result<std::string> {
