@@ -7,7 +7,8 @@
 namespace zk::host {
 
 // Fails with storage::Errc::Locked if a Java process of this machine uses the data or the logs of this
-// configuration. Only Linux can detect that. It blocks, and may be called on any thread.
+// configuration. Only Linux can detect that, and only root sees the processes of other users. It blocks, and
+// may be called on any thread.
 Result<void> checkNoApacheServer(const config::ServerConfig& config);
 
 } // namespace zk::host

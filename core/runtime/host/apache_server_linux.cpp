@@ -24,12 +24,9 @@ std::optional<std::string> apacheConfigOf(const fs::path& process) {
     return {};
 }
 
-// The process may be in a container. If it is another user's, its root and working directory are hidden.
+// The process may be in a container, in which the same path leads to another directory.
 fs::path pathInProcess(const fs::path& process, const fs::path& path) {
-    if (path.is_relative()) return process / "cwd" / path;
-
-    std::error_code hidden;
-    return fs::exists(process / "root", hidden) ? process / "root" / path.relative_path() : path;
+    return process / (path.is_relative() ? "cwd" : "root") / path.relative_path();
 }
 
 // Returns the directories that the process's zoo.cfg names. It opens no log before its first write.
