@@ -105,7 +105,7 @@ bool StoredHistories::has(const std::string& key) const {
 
 void StoredHistories::erase(const std::string& key) {
     if (monitored_) monitored_->moveHistory(key, {});
-    KnownFolders::eraseCopies(history_, key);
+    KnownFolders::eraseSharedRecords(history_, key);
     history_.post([history = zk::undo::ChangeHistory(history_.path(), key)] { history.erase(); });
 }
 

@@ -162,16 +162,17 @@ Objection objectionToUnrelatedFolder(const std::string& folder, const formats::F
 }
 
 // Adds the znodes that the folder cannot hold to the omissions of `source`.
-Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source,
-                               const std::string& folder) {
+Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& source, const std::string& folder,
+                               const formats::FolderLinks& links) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     const bool keepsEdits = !task.command.has(kOverwriteNewerOption);
-    const formats::FolderRecord before = recordOfLastExport(task.environment, folder, source);
+    Result<ExportRecord> loaded = loadExportRecord(task.environment, links);
+    ExportRecord known = loaded ? std::move(*loaded) : ExportRecord{links.front()};
 
     bool differs = false;
     std::vector<std::string> edited;
     const auto mayDiscard = [&](const std::string& file, const std::string& znode) {
-        if (!keepsEdits || !formats::isEditedFile(folder, before, file, znode)) return true;
+        if (!keepsEdits || !formats::isEditedFile(folder, known.record, file, znode)) return true;
         edited.push_back(file);
         return false;
     };
@@ -185,9 +186,9 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
     if (task.command.has("delete")) options.mayDelete = mayDiscard;
     const auto report = formats::writeFolder(folder, source, options);
     if (!report) return report.error();
-    const Sentence warning = dryRun ? Sentence()
-                                    : rememberExport(task.environment, folder, source,
-                                                     formats::recordAfterDownload(before, source, *report));
+
+    known.replaceSubtree(task.path, formats::recordAfterDownload(known.record, source, *report));
+    const Sentence warning = dryRun ? Sentence() : saveExportRecord(task.environment, known);
 
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
     Verdict verdict;
@@ -230,11 +231,13 @@ Result<void> checkExportFile(const std::string& file, bool replaces) {
 
 using SharedSource = std::shared_ptr<subtrees::SubtreeContents>;
 
-void writeAndFinish(const Task& task, const SharedSource& source, const std::string& file) {
+// `links` is empty unless `file` is a folder.
+void writeAndFinish(const Task& task, const SharedSource& source, const std::string& file,
+                    const formats::FolderLinks& links = {}) {
     offload(
         task,
-        [task, source, file]() -> Result<Outcome> {
-            if (task.command.text("format") == "folder") return exportToFolder(task, *source, file);
+        [task, source, file, links]() -> Result<Outcome> {
+            if (!links.empty()) return exportToFolder(task, *source, file, links);
             if (file.empty() && !task.command.has("n")) return exportToOutput(task, source);
             return exportToFile(task, *source, file);
         },
@@ -250,17 +253,20 @@ void writeAndFinish(const Task& task, const SharedSource& source, const std::str
         });
 }
 
-void downloadAndFinish(const Task& task, const SharedSource& source, const std::string& folder) {
+void downloadAndFinish(const Task& task, const SharedSource& source, const std::string& folder,
+                       const Result<formats::FolderLinks>& links) {
+    if (!links) return failAt(task, task.path, links.error());
+
     offload(
         task, [=] { return previewDownload(task, *source, folder); },
         [=](const formats::FolderReport& preview) {
             const Objection objection = objectionToUnrelatedFolder(folder, preview);
             if (task.command.has("n")) {
                 if (objection.reason && !task.command.has("yes")) *task.warnings += dryRunNote(objection);
-                return writeAndFinish(task, source, folder);
+                return writeAndFinish(task, source, folder, *links);
             }
 
-            requireConsent(task, objection, [=] { writeAndFinish(task, source, folder); });
+            requireConsent(task, objection, [=] { writeAndFinish(task, source, folder, *links); });
         });
 }
 
@@ -277,8 +283,9 @@ void readAndExport(const Task& task, const std::string& file) {
         if (task.command.has("no-counters")) subtrees::forgetCounters(read.znodes);
 
         const auto source = std::make_shared<subtrees::SubtreeContents>(std::move(read));
-        if (task.command.text("format") == "folder") return downloadAndFinish(task, source, file);
-        writeAndFinish(task, source, file);
+        if (task.command.text("format") != "folder") return writeAndFinish(task, source, file);
+        formats::findFolderLinks(task.client, file, task.path,
+                                 std::bind_front(downloadAndFinish, task, source, file));
     });
 }
 

@@ -156,7 +156,7 @@ constexpr Spec kSpecs[] = {
      "ACLs, --replace-acls writes the source's (for a restore), and --prefer-acl chooses between two protected ones (parent, for a promotion). "
      "--no-check allows invalid values (for an exact restore), and writes that may exceed a quota or the request limit. --no-counters advances no sequence counters, and "
      "--all-counters also advances those of existing empty znodes. "
-     "--overwrite-newer also overwrites or deletes the znodes that have changed since a folder was exported. "
+     "--overwrite-newer also reverts the changes and deletions on the server since a folder was exported. "
      "--erase-indexes allows removing replicas from a Solr collection.",
      "f n delete yes keep-acls replace-acls prefer-acl=text no-check no-counters all-counters overwrite-newer "
      "erase-indexes",

@@ -3,49 +3,20 @@
 #include "plan/executor.h"
 
 namespace zk::shell {
-namespace {
 
-formats::FolderLink linkOfExport(const std::string& folder, const subtrees::SubtreeContents& source) {
-    const acts::Image& root = source.znodes.front();
-    return formats::exportLinkOf({root.stat.czxid, root.stat.ctime}, root.path, folder);
+Result<ExportRecord> loadExportRecord(const Environment& environment, const formats::FolderLinks& links) {
+    if (environment.folderRecords.empty()) return ExportRecord();
+    return findExportRecord(formats::FolderStore(environment.folderRecords), links);
 }
 
 Sentence saveExportRecord(const Environment& environment, const ExportRecord& known) {
+    if (environment.folderRecords.empty() || known.link.connection.empty()) return {};
+
     const auto saved = formats::FolderStore(environment.folderRecords).save(known.link, known.record);
     if (saved) return {};
     return Core::tr("The state of the folder %1 could not be saved, so the next import may not recognise "
                     "changes on the server. Cause: %2",
                     known.link.folder, saved.error());
-}
-
-} // namespace
-
-formats::FolderRecord recordOfLastExport(const Environment& environment, const std::string& folder,
-                                         const subtrees::SubtreeContents& source) {
-    if (environment.folderRecords.empty()) return {};
-
-    auto known =
-        findExportRecord(formats::FolderStore(environment.folderRecords), {linkOfExport(folder, source)});
-    return known ? std::move(known->record) : formats::FolderRecord();
-}
-
-Sentence rememberExport(const Environment& environment, const std::string& folder,
-                        const subtrees::SubtreeContents& source, formats::FolderRecord record) {
-    if (environment.folderRecords.empty()) return {};
-    return saveExportRecord(environment, {linkOfExport(folder, source), std::move(record)});
-}
-
-Result<ExportRecord> recordForImport(const Environment& environment, const std::string& folder,
-                                     const std::string& target, const plan::Plan& plan) {
-    if (environment.folderRecords.empty()) return ExportRecord();
-    return findExportRecord(formats::FolderStore(environment.folderRecords),
-                            formats::importLinksOf(plan, target, folder));
-}
-
-Sentence rememberImport(const Environment& environment, const ExportRecord& known,
-                        const plan::Executor& executor) {
-    if (known.record.empty()) return {};
-    return saveExportRecord(environment, {known.link, recordAfterImport(known.record, executor)});
 }
 
 void keepServerChanges(const Command& command, plan::Plan& plan, const formats::FolderRecord& record) {
@@ -56,8 +27,7 @@ void keepServerChanges(const Command& command, plan::Plan& plan, const formats::
 
     for (std::size_t index = 0; index < plan.rows.size(); ++index) {
         plan::Row& row = plan.rows[index];
-        const bool destroys = row.isApplied() && row.action != plan::Action::Create;
-        if (!destroys || !keepsServerChange(marked.rows[index])) continue;
+        if (!row.isApplied() || !keepsServerChange(marked.rows[index])) continue;
 
         row.caution = marked.rows[index].caution;
         row.selected = false;

@@ -72,9 +72,11 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
             task,
             [=] {
                 Outcome outcome = checkedOutcome(task, *write, *plan, executor.get());
-                if (known && executor)
-                    if (const Sentence warning = rememberImport(task.environment, *known, *executor))
-                        outcome.err += warning.english() + "\n";
+                if (!known || known->record.empty() || !executor) return outcome;
+
+                const ExportRecord after{known->link, recordAfterImport(known->record, *executor)};
+                if (const Sentence warning = saveExportRecord(task.environment, after))
+                    outcome.err += warning.english() + "\n";
                 return outcome;
             },
             task.finish);
@@ -87,11 +89,13 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
 
 // An import that neither overwrites nor deletes can do without a damaged record.
 void importFolder(const Task& task, const std::shared_ptr<const WriteCommand>& write,
-                  const std::shared_ptr<plan::Plan>& plan) {
+                  const std::shared_ptr<plan::Plan>& plan, const Result<formats::FolderLinks>& links) {
+    if (!links) return failAt(task, write->targets.front(), links.error());
+
     offload(
         task,
         [=] {
-            auto known = recordForImport(task.environment, write->folder, write->targets.front(), *plan);
+            auto known = loadExportRecord(task.environment, *links);
             if (known) keepServerChanges(task.command, *plan, known->record);
             return known;
         },
@@ -145,8 +149,9 @@ void runWriteCommand(const Task& task, WriteCommand given) {
                         selectRows(task.command, *plan);
 
                         const auto selected = std::make_shared<plan::Plan>(std::move(*plan));
-                        if (write->source.isFolder) return importFolder(task, write, selected);
-                        applyAndReport(task, write, selected);
+                        if (!write->source.isFolder) return applyAndReport(task, write, selected);
+                        formats::findFolderLinks(task.client, write->folder, write->targets.front(),
+                                                 std::bind_front(importFolder, task, write, selected));
                     });
 }
 

@@ -14,6 +14,25 @@ namespace {
 // A folder without a record is compared with this many of the subtree's latest records.
 constexpr std::size_t kComparedRecords = 5;
 
+std::string identityKeyOf(const jute::Stat& stat) {
+    return fmt::format("{} {}", stat.czxid.value, stat.ctime);
+}
+
+void identifyFrom(client::Client& client, FolderLinks links, std::size_t next,
+                  const client::Callback<FolderLinks>& done) {
+    if (next == links.size()) return done(std::move(links));
+
+    const std::string path = links[next].znode;
+    client.exists(path, {},
+                  [&client, links, next, done](const Result<std::optional<jute::Stat>>& stat) mutable {
+                      const bool isHidden = !stat && client::is(stat.error(), jute::ErrorCode::NoAuth);
+                      if (!stat && !isHidden) return done(stat.error());
+
+                      if (stat && stat->has_value()) links[next].connection = identityKeyOf(stat->value());
+                      identifyFrom(client, std::move(links), next + 1, done);
+                  });
+}
+
 // The znodes of one multi have the same identity, so the paths must also agree, apart from a chroot.
 bool mayBeSameZnode(const std::string& one, const std::string& other) {
     return one == "/" || other == "/" || one.ends_with(other) || other.ends_with(one);
@@ -21,7 +40,7 @@ bool mayBeSameZnode(const std::string& one, const std::string& other) {
 
 // Returns the subtree's stored links, the latest first. The roots of all ensembles have the same identity.
 std::vector<FolderLink> linksOfSubtree(const FolderStore& store, const FolderLink& link) {
-    if (link.connection == exportLinkOf({}, link.znode, link.folder).connection) return {};
+    if (link.connection == identityKeyOf({})) return {};
 
     std::vector<FolderLink> links = store.links(link.connection);
     std::erase_if(links, [&](const FolderLink& each) { return !mayBeSameZnode(each.znode, link.znode); });
@@ -79,36 +98,39 @@ AdaptedRecord mostSimilarRecord(const FolderStore& store, const FolderLink& link
 
 } // namespace
 
-FolderLink exportLinkOf(const plan::Identity& root, const std::string& path, const std::string& folder) {
+void findFolderLinks(client::Client& client, const std::string& folder, const std::string& znode,
+                     const client::Callback<FolderLinks>& done) {
     std::error_code error;
-    const std::filesystem::path resolved = std::filesystem::canonical(pathOf(folder), error);
-    return {fmt::format("{} {}", root.czxid.value, root.ctime), path, error ? folder : pathText(resolved)};
-}
+    std::filesystem::path place =
+        std::filesystem::weakly_canonical(std::filesystem::absolute(pathOf(folder), error), error);
+    if (error) place = pathOf(folder);
+    if (!place.has_filename()) place = place.parent_path();
 
-std::vector<FolderLink> importLinksOf(const plan::Plan& plan, const std::string& target,
-                                      const std::string& folder) {
-    std::vector<FolderLink> links;
-    std::string current = folder;
-    for (const plan::Row* row = findRow(plan, target); row != nullptr;) {
-        links.push_back(exportLinkOf(row->seen.identity(), row->path, current));
-        const std::filesystem::path resolved = pathOf(links.back().folder);
-        current = pathText(resolved.parent_path());
-
-        const bool mayBePart =
-            row->parent != plan::Row::kNoParent && pathText(resolved.filename()) == tree::nameOf(row->path);
-        row = mayBePart ? &plan.rows[row->parent] : nullptr;
+    FolderLinks links{{{}, znode, pathText(place)}};
+    while (links.back().znode != "/" && pathText(place.filename()) == tree::nameOf(links.back().znode)) {
+        place = place.parent_path();
+        links.push_back({{}, std::string(tree::parentOf(links.back().znode)), pathText(place)});
     }
-    return links;
+    identifyFrom(client, std::move(links), 0, done);
 }
 
-Result<ExportRecord> findExportRecord(const FolderStore& store, const std::vector<FolderLink>& links) {
-    for (const FolderLink& link : links)
+void ExportRecord::replaceSubtree(const std::string& znode, FolderRecord entries) {
+    std::erase_if(record, [&znode](const auto& entry) { return tree::isAtOrBelow(entry.first, znode); });
+    entries.merge(record);
+    record = std::move(entries);
+}
+
+Result<ExportRecord> findExportRecord(const FolderStore& store, const FolderLinks& links) {
+    FolderLinks existing = links;
+    std::erase_if(existing, [](const FolderLink& link) { return link.connection.empty(); });
+
+    for (const FolderLink& link : existing)
         if (Result<ExportRecord> own = ownRecord(store, link); !own || !own->record.empty()) return own;
 
-    for (const FolderLink& link : links)
+    for (const FolderLink& link : existing)
         if (AdaptedRecord similar = mostSimilarRecord(store, link); similar.matches > 0)
             return std::move(similar.known);
-    return ExportRecord();
+    return ExportRecord{links.front()};
 }
 
 } // namespace zk::formats

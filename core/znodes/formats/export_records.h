@@ -1,31 +1,35 @@
-// The folder records (folder_records.h) that `viv shell` uses. They belong to the identity of a subtree's
-// root, so they apply through any address and chroot. The console adds copies of its own records.
-//
-// The functions block, and may be called on any thread.
+// Finds the record of a folder (folder_records.h) in the store that the console and `viv shell` share. A
+// record belongs to the identity of its subtree's root, so it applies through any address and chroot.
 #pragma once
 
+#include "client/client.h"
 #include "formats/folder_records.h"
-#include "plan/wanted.h"
 
 namespace zk::formats {
 
-// The state in which a folder and a subtree last agreed.
+// The places in which a folder may have its record. The first is the folder's own. The others belong to the
+// enclosing folders that have the same names as the znode's ancestors. If a znode does not exist, its link
+// has no connection.
+using FolderLinks = std::vector<FolderLink>;
+
+// Resolves the folder's path, which blocks, and reads the identities of the znodes. Call it on the client's
+// thread, which also runs `done`. Fails if the server does not respond.
+void findFolderLinks(client::Client& client, const std::string& folder, const std::string& znode,
+                     const client::Callback<FolderLinks>& done);
+
+// The state in which a folder and a subtree last agreed. It may describe an enclosing folder.
 struct ExportRecord {
     FolderLink link = {};
     FolderRecord record = {}; // It is empty if the folder was not exported from the subtree.
+
+    // Replaces the entries of the subtree at `znode`, and keeps the others.
+    void replaceSubtree(const std::string& znode, FolderRecord entries);
 };
 
-// Returns the link under which the record of a folder is stored. `root` is the identity of the znode `path`.
-FolderLink exportLinkOf(const plan::Identity& root, const std::string& path, const std::string& folder);
-
-// Returns the links that may have the record for the import of a folder at `target`. The first is the
-// folder's own, and the others belong to the larger exports of which it may be a part.
-std::vector<FolderLink> importLinksOf(const plan::Plan& plan, const std::string& target,
-                                      const std::string& folder);
-
 // Returns the record of the first link that has one. If none has, the folder may have been moved or copied,
-// so this takes the subtree's recent record that matches most of its files. If no file matches, the record is
-// empty. Fails if a link's own record is damaged.
-Result<ExportRecord> findExportRecord(const FolderStore& store, const std::vector<FolderLink>& links);
+// so this takes the subtree's recent record that matches most of its files. If no file matches, it returns an
+// empty record with the first link. Fails if a link's own record is damaged. It blocks, and may be called on
+// any thread.
+Result<ExportRecord> findExportRecord(const FolderStore& store, const FolderLinks& links);
 
 } // namespace zk::formats

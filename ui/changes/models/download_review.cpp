@@ -86,9 +86,8 @@ void DownloadReview::finish(const zk::Result<zk::formats::DownloadResult>& resul
         return report(
             fromCore(zk::Core::tr("The export to %1 failed: %2", folder_.toStdString(), result.error())), {});
 
-    const zk::jute::Stat& root = download_->source->znodes.front().stat;
     KnownFolders::of(*session())
-        .update(folder_, request().roots.front(), plan::Identity{root.czxid, root.ctime},
+        .update(folder_, request().roots.front(),
                 [source = download_->source, written = result->report](const KnownFolders::Record& before) {
                     return recordAfterDownload(before, *source, written);
                 });

@@ -16,8 +16,8 @@ namespace viv {
 
 class HistoryFolder : public QObject {
   public:
-    // The folder is created when something is first written to it. `keychain` may be null. The records of
-    // downloaded folders are also copied to `exportRecords` for `viv shell`, unless that is empty.
+    // The folder is created when something is first written to it. `keychain` may be null. The
+    // console shares the records of folders with `viv shell` in `exportRecords`, unless that is empty.
     HistoryFolder(const QString& path, Keychain* keychain, std::string exportRecords = {})
         : path_(path.toStdString()), exportRecords_(std::move(exportRecords)), keys_(*this, keychain) {
         thread_.setMaxThreadCount(1);

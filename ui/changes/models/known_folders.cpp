@@ -10,29 +10,55 @@
 
 namespace viv {
 
-static zk::formats::FolderStore folderStoreOf(const HistoryFolder& home, const std::string& key) {
-    return zk::formats::FolderStore(zk::undo::ChangeHistory(home.path(), key).folder() + "/folders");
-}
+// The functions block.
+struct KnownFolders::Stores {
+    Stores(const HistoryFolder& home, const std::string& connection)
+        : key(connection), own(zk::undo::ChangeHistory(home.path(), connection).folder() + "/folders") {
+        if (!home.exportRecords().empty()) shared.emplace(home.exportRecords());
+    }
+
+    // The record is empty if it is missing or unreadable.
+    zk::formats::ExportRecord load(const Links& links) const {
+        if (shared)
+            if (auto known = findExportRecord(*shared, links); known && !known->record.empty())
+                return std::move(*known);
+
+        for (const Link& link : links)
+            if (auto record = own.load({key, link.znode, link.folder}); record && !record->empty())
+                return {link, std::move(*record)};
+        return {links.front()};
+    }
+
+    zk::Result<void> save(const zk::formats::ExportRecord& known) const {
+        zk::Result<void> saved = own.save({key, known.link.znode, known.link.folder}, known.record);
+        if (!saved || !shared || known.link.connection.empty()) return saved;
+        return shared->save(known.link, known.record);
+    }
+
+    std::string key;
+    zk::formats::FolderStore own;
+    std::optional<zk::formats::FolderStore> shared;
+};
 
 KnownFolders& KnownFolders::of(Session& session) {
     return SessionModels::of(session).knownFolders();
 }
 
-void KnownFolders::eraseCopies(HistoryFolder& home, const std::string& key) {
-    home.post(
-        [store = folderStoreOf(home, key), copies = zk::formats::FolderStore(home.exportRecords()), key] {
-            for (const Link& link : store.links(key))
-                copies.removeEverywhere(link);
-        });
+void KnownFolders::eraseSharedRecords(HistoryFolder& home, const std::string& key) {
+    home.post([stores = Stores(home, key)] {
+        if (!stores.shared) return;
+        for (const Link& link : stores.own.links(stores.key))
+            stores.shared->removeEverywhere(link);
+    });
 }
 
 // Returns false if the history is not on disk.
-bool KnownFolders::post(std::function<void(const zk::formats::FolderStore&)> work) {
+bool KnownFolders::post(std::function<void(const Stores&)> work) {
     const Journal& journal = Journal::of(session_);
     HistoryFolder* const home = journal.folder();
     if (home == nullptr) return false;
 
-    home->post(std::bind_front(std::move(work), folderStoreOf(*home, journal.key())));
+    home->post(std::bind_front(std::move(work), Stores(*home, journal.key())));
     return true;
 }
 
@@ -42,7 +68,7 @@ KnownFolders::Link KnownFolders::linkOf(const QString& folder, const std::string
 
 void KnownFolders::reload() {
     const auto loaded = guarded(this, [this](std::vector<Link> links) { links_ = std::move(links); });
-    post([key = Journal::of(session_).key(), loaded](const auto& store) { loaded(store.links(key)); });
+    post([loaded](const Stores& stores) { loaded(stores.own.links(stores.key)); });
 }
 
 std::optional<KnownFolders::Link> KnownFolders::containing(const std::string& path) const {
@@ -66,32 +92,39 @@ std::optional<std::string> KnownFolders::znodeOf(const QString& folder, const st
     return {};
 }
 
-// A subfolder without a record of its own uses that of the folder that contains it.
-KnownFolders::Link KnownFolders::recordedLink(const Link& link) const {
-    const auto contains = [&](const Link& outer) {
-        if (!zk::tree::isAtOrBelow(link.znode, outer.znode)) return false;
-        return link.folder == outer.folder + movedFrom(outer.znode, {link.znode}, "/").front();
+static auto beginsWithPlaceOf(const KnownFolders::Link& link) {
+    return [link](const zk::formats::FolderLinks& links) {
+        return links.front().znode == link.znode && links.front().folder == link.folder;
     };
-    if (std::ranges::count(links_, link) > 0) return link;
+}
 
-    const auto outer = std::ranges::find_if(links_, contains);
-    return outer == links_.end() ? link : *outer;
+// If the server does not respond, only the connection's own record is found.
+void KnownFolders::findLinks(const Link& link, std::function<void(const Links&)> then) {
+    const auto done = guarded(this, [this, link, then = std::move(then)](const zk::Result<Links>& result) {
+        const Links links = result ? *result : Links{{{}, link.znode, link.folder}};
+        std::erase_if(found_, beginsWithPlaceOf(links.front()));
+        if (!links.front().connection.empty()) found_.push_back(links);
+        then(links);
+    });
+    session_.use([link, done](zk::client::Client& client) {
+        zk::formats::findFolderLinks(client, link.folder, link.znode, done);
+    });
 }
 
 void KnownFolders::load(const QString& folder, const std::string& znode, QObject* receiver,
                         std::function<void(Record)> done) {
     const auto deliver = guarded(receiver, std::move(done));
-    const auto read = [link = recordedLink(linkOf(folder, znode)), deliver](const auto& store) {
-        auto record = store.load(link);
-        deliver(record ? std::move(*record) : Record());
-    };
-    if (!post(read)) deliver(Record());
+    if (Journal::of(session_).folder() == nullptr) return deliver(Record());
+
+    findLinks({{}, znode, folder.toStdString()}, [this, deliver](const Links& links) {
+        if (!post([links, deliver](const Stores& stores) { deliver(stores.load(links).record); }))
+            deliver(Record());
+    });
 }
 
 void KnownFolders::update(const QString& folder, const std::string& znode,
-                          std::optional<zk::plan::Identity> root,
                           std::function<Record(const Record&)> change) {
-    const Link link = linkOf(folder, znode), recorded = recordedLink(link);
+    const Link link = linkOf(folder, znode);
     std::erase(links_, link);
     links_.insert(links_.begin(), link);
 
@@ -100,18 +133,16 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
                                 "recognise changes on the server. Cause: %2")
                                  .arg(folder, fromCore(error.sentence())));
     });
-    const HistoryFolder* const home = Journal::of(session_).folder();
-    const std::string copies = home == nullptr ? std::string() : home->exportRecords();
-    post([link, recorded, failed, root, copies, next = std::move(change)](const auto& store) {
-        const auto before = store.load(recorded);
-        const Record record = next(before ? *before : Record());
+    const auto store = [this, znode, failed, next = std::move(change)](const Links& links) {
+        post([links, znode, failed, next](const Stores& stores) {
+            zk::formats::ExportRecord known = stores.load(links);
+            known.replaceSubtree(znode, next(known.record));
+            if (const auto saved = stores.save(known); !saved) failed(saved.error());
+        });
+    };
 
-        zk::Result<void> saved = store.save(link, record);
-        if (saved && root && !copies.empty())
-            saved = zk::formats::FolderStore(copies).save(
-                zk::formats::exportLinkOf(*root, link.znode, link.folder), record);
-        if (!saved) failed(saved.error());
-    });
+    const auto found = std::ranges::find_if(found_, beginsWithPlaceOf(link));
+    found != found_.end() ? store(*found) : findLinks(link, store);
 }
 
 void KnownFolders::recordUploads(ReviewRequest& request, const QString& folder, const AfterUpload& next) {
@@ -122,10 +153,7 @@ void KnownFolders::recordUploads(ReviewRequest& request, const QString& folder, 
         Revisions written;
         for (const plan::Step& step : steps)
             if (step.after) written[step.path] = *step.after;
-
-        const plan::Row* const root = findRow(result.executor->plan(), operation.roots.front());
         update(folder, operation.roots.front(),
-               root == nullptr ? std::nullopt : std::optional(root->seen.identity()),
                [next, upload = result.executor, written](const Record& record) {
                    return next(record, *upload, written);
                });
@@ -142,7 +170,7 @@ void KnownFolders::noteUndo(const zk::undo::Change& change, const zk::plan::Step
     PathSet undone;
     for (const zk::plan::Step& step : undo)
         undone.insert(step.path);
-    update(folder, root, std::nullopt,
+    update(folder, root,
            [undone](const Record& record) { return zk::formats::recordAfterUndo(record, undone); });
 }
 

@@ -1,6 +1,7 @@
-// KnownFolders remembers the folders that a connection has downloaded or uploaded (formats/folder_records.h).
-// The records are stored and erased with the undo history, so there are none if that is kept only in memory.
-// `viv shell` receives a copy of each (formats/export_records.h). GUI thread only.
+// KnownFolders remembers the folders that a connection has downloaded or uploaded, and reads and writes the
+// records that the console shares with `viv shell` (formats/export_records.h). The undo history also has the
+// connection's last record of each folder, which applies if there is no shared one, for example because the
+// root has been recreated. If the history is kept only in memory, no record is used. GUI thread only.
 #pragma once
 
 #include "formats/export_records.h"
@@ -23,8 +24,8 @@ class KnownFolders : public QObject {
     // Returns the session's instance, which is created on first use.
     static KnownFolders& of(Session& session);
 
-    // Deletes the copies of the records in the history `key`, in the background.
-    static void eraseCopies(HistoryFolder& home, const std::string& key);
+    // Deletes the shared records of the folders in the history `key`, in the background.
+    static void eraseSharedRecords(HistoryFolder& home, const std::string& key);
 
     // Reads the list of folders in the background.
     void reload();
@@ -38,10 +39,8 @@ class KnownFolders : public QObject {
     // Reads a record. It is empty if it is missing or unreadable.
     void load(const QString& folder, const std::string& znode, QObject* receiver,
               std::function<void(Record)> done);
-    // Replaces a record with the result of `change`, which runs in the background. If `root` has the identity
-    // of the znode, the record's copy is replaced too.
-    void update(const QString& folder, const std::string& znode, std::optional<zk::plan::Identity> root,
-                std::function<Record(const Record&)> change);
+    // Replaces the subtree's part of a record with the result of `change`, which runs in the background.
+    void update(const QString& folder, const std::string& znode, std::function<Record(const Record&)> change);
     using AfterUpload = std::function<Record(const Record& before, const zk::plan::Executor& upload,
                                              const zk::writes::Revisions& written)>;
     // Makes the review of an upload replace the folder's record with the result of `next` after each run.
@@ -53,12 +52,16 @@ class KnownFolders : public QObject {
     void storageFailed(const QString& sentence);
 
   private:
-    Link recordedLink(const Link& link) const;
+    struct Stores;
+    using Links = zk::formats::FolderLinks;
+
     Link linkOf(const QString& folder, const std::string& znode) const;
-    bool post(std::function<void(const zk::formats::FolderStore&)> work);
+    void findLinks(const Link& link, std::function<void(const Links&)> then);
+    bool post(std::function<void(const Stores&)> work);
 
     Session& session_;
-    std::vector<Link> links_; // The most recently used one is first.
+    std::vector<Link> links_;  // The most recently used one is first.
+    std::vector<Links> found_; // The results of findLinks(), so that an update needs no connection.
 };
 
 } // namespace viv

@@ -10,6 +10,7 @@
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/shell/models/watch_session.h"
@@ -258,6 +259,8 @@ zk::shell::Environment Shell::makeEnvironment() {
     environment.console = true;
     environment.identities = tab.options().identities;
     environment.overruled = objection_;
+    if (const HistoryFolder* const history = Journal::of(tab).folder())
+        environment.folderRecords = history->exportRecords();
     environment.now = [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; };
     environment.background =
         guarded(this, [this, resume](const std::function<void()>& work, const std::function<void()>& then) {

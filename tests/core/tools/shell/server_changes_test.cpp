@@ -121,9 +121,30 @@ TEST(EditedFiles, SurviveAnExportThatRefreshesTheOthers) {
     shell.run("diff /app file:@/conf");
 }
 
-TEST(ServerChanges, PreventNeitherARestoreNorAnImportElsewhere) {
+TEST(ServerChanges, IncludeDeletions) {
     ShellWithExport shell;
-    shell.run("deleteall /app/dir");
+    shell.asOther("delete /app/dir/0");
+    for (const std::string options : {"", "-f"}) {
+        EXPECT_TRUE(mentions(shell.run("import @/conf /app " + options, kStatusFailed), "--overwrite-newer"));
+        EXPECT_EQ(shell.find("/app/dir/0"), nullptr);
+    }
+
+    shell.run("import --overwrite-newer @/conf /app");
+    shell.run("diff /app file:@/conf");
+}
+
+TEST(ServerChanges, EndWhenTheirSubfolderIsExported) {
+    ShellWithExport shell;
+    shell.asOther("set /app/dir/0 hotfix");
+    shell.run("export -f -format folder /app/dir @/conf/dir");
+    shell.writeFile("conf/dir/0", "edited");
+    shell.run("import -f @/conf /app");
+    EXPECT_EQ(shell.values("/app/dir").at("/0"), "edited");
+}
+
+TEST(ServerChanges, PreventNeitherACompleteRestoreNorAnImportElsewhere) {
+    ShellWithExport shell;
+    shell.run("deleteall /app");
     shell.run("import @/conf /app");
 
     for (const std::string value : {"one", "two"}) {

@@ -2,8 +2,8 @@
 // result.
 #include "tests/ui/support/tree_window.h"
 
-#include "lab/user_folder.h"
 #include "tests/ui/support/reviews.h"
+#include "ui/bridge/route.h"
 #include "ui/browser/views/changes_panel.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/known_folders.h"
@@ -19,6 +19,7 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QMimeData>
+#include <QProcess>
 #include <QSignalSpy>
 #include <QTreeView>
 
@@ -379,25 +380,58 @@ TEST_F(Moves, TheUploadOfASubfolderKeepsAChangeOnTheServer) {
     EXPECT_TRUE(reviewRowShows("/app/config/db", "has changed on the server"));
 }
 
-TEST_F(Moves, TheTerminalKnowsADownloadedFolderUntilItsHistoryIsErased) {
-    const QString conf = folder.filePath(QStringLiteral("conf"));
+// Runs a command of `viv shell` on the servers of the session, and returns its exit status.
+int runInTerminal(Session& session, const QStringList& words) {
+    if (HistoryFolder* const history = Journal::of(session).folder()) history->flush();
+
+    QProcess viv;
+    viv.start(QStringLiteral(VIV_COMMAND), QStringList{QStringLiteral("shell"), QStringLiteral("--server"),
+                                                       fromUtf8(Route(session.options()).hosts())} +
+                                               words);
+    return QTest::qWaitFor([&viv] { return viv.state() == QProcess::NotRunning; }, kPatienceMs)
+               ? viv.exitCode()
+               : -1;
+}
+
+TEST_F(Moves, TheConsoleAndTheTerminalShareTheRecordOfAFolder) {
+    const QString conf = folder.filePath(QStringLiteral("conf")), force = QStringLiteral("-f"),
+                  root = QStringLiteral("/other");
+    const QStringList upload{QStringLiteral("import"), force, conf, root};
+    for (const char* name : {"hotfixed", "pool"})
+        make(std::string("/other/") + name, "16");
     connectAgain(false);
-    tree().downloadTo(conf, "/app");
+    const auto hotfix = [this](const char* value) {
+        ASSERT_TRUE(ask<zk::jute::Stat>(
+            [value](auto& client, auto done) { client.setData("/other/hotfixed", value, -1, done); }));
+    };
+
+    // The console knows the terminal's export, and its import of a value that the user then rolls back.
+    ASSERT_EQ(runInTerminal(*console->session(), {QStringLiteral("export"), QStringLiteral("-format"),
+                                                  QStringLiteral("folder"), root, conf}),
+              0);
+    writeFile("conf/pool", "64");
+    ASSERT_EQ(runInTerminal(*console->session(), upload), 0);
+    writeFile("conf/pool", "16");
+    hotfix("first");
+    tree().importFrom(conf);
+    importAt("/other");
+    EXPECT_TRUE(reviewRowShows("/other/hotfixed", "has changed on the server"));
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_EQ(bytesOf("/other/hotfixed"), "first");
+    EXPECT_EQ(bytesOf("/other/pool"), "16");
+
+    // The terminal knows the console's upload and download.
+    tree().downloadTo(conf, "/other");
     ASSERT_TRUE(applyReview("download"));
-    const auto root =
-        ask<zk::jute::Stat>([](auto& client, auto done) { client.setData("/app", "hotfix", -1, done); });
-    ASSERT_TRUE(root);
+    writeFile("conf/pool", "32");
+    EXPECT_EQ(runInTerminal(*console->session(), upload), 0);
+    hotfix("second");
+    EXPECT_EQ(runInTerminal(*console->session(), upload), 1);
+    EXPECT_EQ(bytesOf("/other/hotfixed"), "second");
 
     const Journal& journal = Journal::of(*console->session());
-    const auto recordedZnodes = [&] {
-        journal.folder()->flush();
-        const auto link = zk::formats::exportLinkOf({root->czxid, root->ctime}, "/app", conf.toStdString());
-        return zk::formats::FolderStore(zk::lab::exportRecordsFolder()).load(link)->size();
-    };
-    EXPECT_EQ(recordedZnodes(), 3U);
-
-    KnownFolders::eraseCopies(*journal.folder(), journal.key());
-    EXPECT_EQ(recordedZnodes(), 0U);
+    KnownFolders::eraseSharedRecords(*journal.folder(), journal.key());
+    EXPECT_EQ(runInTerminal(*console->session(), upload), 0);
 }
 
 TEST_F(Moves, ADownloadKeepsFilesThatAppearOrChangeDuringItsReview) {
