@@ -58,7 +58,9 @@ TEST(ServerChanges, AreKeptIfTheFolderIsMovedOrCopiedOrTheChrootDiffers) {
             const std::string value = "round" + std::to_string(round),
                               name = "/" + std::to_string(random() % 4);
             const std::string hotfixed = "/" + std::to_string(random() % 4);
-            shell.asOther("set /app/dir" + hotfixed + " hotfix");
+            const std::string path = "/app/dir" + hotfixed;
+            if (shell.find(path) != nullptr)
+                shell.asOther(random() % 3 == 0 ? "delete " + path : "set " + path + " hotfix");
             changed.insert(hotfixed);
 
             if (const auto way = random() % 3; way != 0) {
@@ -113,11 +115,12 @@ TEST(EditedFiles, SurviveAnExportThatRefreshesTheOthers) {
     EXPECT_TRUE(mentions(output, "Replaced dir/2") && mentions(output, "Kept dir/0") &&
                 mentions(output, "Kept dir/1"))
         << output;
-    shell.run("import -f @/conf /app");
+    shell.run("import -f @/conf /app", kStatusFailed);
     EXPECT_EQ(shell.values("/app/dir").at("/0"), "edited");
+    EXPECT_EQ(shell.find("/app/dir/1"), nullptr);
 
     shell.writeFile("conf/dir/3", "edited");
-    shell.run("export -f --overwrite-newer -format folder /app @/conf");
+    shell.run("export -f --delete --overwrite-newer -format folder /app @/conf");
     shell.run("diff /app file:@/conf");
 }
 
