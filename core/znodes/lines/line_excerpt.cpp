@@ -63,7 +63,7 @@ std::size_t startOfCharacterAt(std::string_view text, std::size_t offset) {
     return offset;
 }
 
-// Passes over both lines from left to right, and collects the gaps.
+// Scans both lines from left to right, and collects the gaps.
 class GapSearch {
   public:
     GapSearch(std::string_view a, std::string_view b) : a_(a), b_(b) {}
