@@ -187,8 +187,11 @@ Result<Outcome> exportToFolder(const Task& task, subtrees::SubtreeContents& sour
     const auto report = formats::writeFolder(folder, source, options);
     if (!report) return report.error();
 
-    known.replaceSubtree(task.path, formats::recordAfterDownload(known.record, source, *report));
-    const Sentence warning = dryRun ? Sentence() : saveExportRecord(task.environment, known);
+    Sentence warning;
+    if (!dryRun) {
+        known.replaceSubtree(task.path, formats::recordAfterDownload(known.record, source, *report));
+        warning = saveExportRecord(task.environment, known);
+    }
 
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
     Verdict verdict;
