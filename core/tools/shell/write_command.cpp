@@ -87,7 +87,7 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
                        [=] { applyPlan(task, plan, nullptr, report); });
 }
 
-// An import that neither overwrites nor deletes can do without a damaged record.
+// Without the record, even a creation could revert a deletion on the server.
 void importFolder(const Task& task, const std::shared_ptr<const WriteCommand>& write,
                   const std::shared_ptr<plan::Plan>& plan, const Result<formats::FolderLinks>& links) {
     if (!links) return failAt(task, write->targets.front(), links.error());
@@ -103,8 +103,7 @@ void importFolder(const Task& task, const std::shared_ptr<const WriteCommand>& w
             if (known)
                 return applyAndReport(task, write, plan, std::make_shared<ExportRecord>(std::move(*known)));
 
-            const bool destroys = plan->summary.changes + plan->summary.deletes > 0;
-            if (!destroys || task.command.has(kOverwriteNewerOption))
+            if (plan->summary.applied() == 0 || task.command.has(kOverwriteNewerOption))
                 return applyAndReport(task, write, plan);
             task.fail("Refused",
                       Core::tr("%1 To import the folder anyway, add --overwrite-newer.", known.error()));

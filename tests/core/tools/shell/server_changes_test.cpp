@@ -156,10 +156,14 @@ TEST(ServerChanges, PreventNeitherACompleteRestoreNorAnImportElsewhere) {
     }
 }
 
-TEST(ServerChanges, ADamagedRecordPreventsOverwriting) {
+TEST(ServerChanges, ADamagedRecordPreventsRecreatingAndOverwriting) {
     ShellWithExport shell;
     for (const auto& entry : std::filesystem::recursive_directory_iterator(shell.directory / "records"))
         if (entry.is_regular_file()) std::ofstream(entry.path()) << "damaged";
+
+    shell.asOther("delete /app/dir/1");
+    EXPECT_TRUE(mentions(shell.run("import @/conf /app", kStatusFailed), "is damaged"));
+    EXPECT_FALSE(shell.values("/app/dir").contains("/1"));
 
     shell.asOther("set /app/dir/0 hotfix");
     EXPECT_TRUE(mentions(shell.run("import -f @/conf /app", kStatusFailed), "is damaged"));
