@@ -21400,6 +21400,10 @@ What to do: %2</source>
         <source>There are too many differences to count.</source>
         <translation>差异过多，无法统计。</translation>
     </message>
+    <message>
+        <source>Only the first %1 lines of this difference are listed.</source>
+        <translation>只列出了此差异的前 %1 行。</translation>
+    </message>
 </context>
 <context>
     <name>viv::DirectoryPages</name>

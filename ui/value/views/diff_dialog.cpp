@@ -50,13 +50,14 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
     std::size_t paired = 0;
     const auto put = [&](const char* sign, std::string_view each, std::size_t number,
                          std::optional<std::string_view> other = {}) {
-        if (line == kLinesAtMost) return;
+        found.isTruncated = line == kLinesAtMost;
+        if (found.isTruncated) return;
         found.numbers.push_back(int(number));
 
         const bool isPaired = other && ++paired <= kMaxPairedLines;
         appendListedLine(text, sign, isPaired ? withVisibleSpace(each, *other) : each);
         appendListedLine(found.counterpart.revealed, sign, isPaired ? withVisibleSpace(*other, each) : each);
-        if (++line == kLinesAtMost) text += "\u2026";
+        ++line;
     };
     const auto mark = [&](CodeEditor::Mark each) {
         if (line < kLinesAtMost) found.marks.emplace_back(line, each);
@@ -123,6 +124,11 @@ Differences listedWithMasks(const std::vector<Change>& changes, const DisplayTex
     found.counterpart.masked = std::move(masked.counterpart.revealed);
     for (std::size_t index = 0; index < found.omitted.size(); ++index)
         found.omitted[index].text.masked = std::move(masked.omitted[index].text.revealed);
+
+    if (found.isTruncated)
+        prependWarning(
+            found, DiffDialog::tr("Only the first %1 lines of this difference are listed.")
+                       .arg(QLocale().toString(kLinesAtMost)));
 
     found.isCoarse = !countChangedLines(changes);
     if (found.isCoarse)

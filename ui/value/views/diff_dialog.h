@@ -30,6 +30,7 @@ struct Differences {
     std::vector<std::pair<int, int>> changeLines = {};
     std::vector<CodeEditor::OmittedLines> omitted = {}; // The identical lines that `text` omits.
     bool isCoarse = false; // True if the comparison gave up, so `places` is not the true number.
+    bool isTruncated = false; // True if `text` lacks the end of the difference.
 };
 // Compares two texts. It can take long, and may be called on any thread.
 Differences differencesOf(const DisplayText& before, const DisplayText& after);

@@ -103,5 +103,13 @@ TEST_F(LongLines, AreMaskedBeforeTheyAreShortened) {
     EXPECT_TRUE(shows("sssold") && shows("sssnew"));
 }
 
+TEST(LongDifference, StatesThatItsEndIsMissing) {
+    const auto listing = [](std::size_t lines) {
+        return differencesOf(std::string(), std::string(lines, '\n')).text.masked;
+    };
+    EXPECT_TRUE(listing(20'000).starts_with("+ "));
+    EXPECT_TRUE(listing(20'001).starts_with("! Only the first 20"));
+}
+
 } // namespace
 } // namespace viv::test
