@@ -3,6 +3,7 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/keyboard.h"
+#include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/diff_dialog.h"
 
@@ -129,10 +130,20 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     // Nothing is chosen before it is in sight.
     discard_->setEnabled(false);
     overwrite_->setEnabled(false);
+
+    auto* const progress = new MovingBar(this);
+    progress->setRange(0, 0);
+    progress->setTextVisible(false);
+    progress->setAccessibleName(DiffDialog::tr("Comparing\u2026"));
+    column_->insertWidget(column_->count() - 1, progress);
+
     textBytes_ = sides.base.size() + sides.mine.size() + sides.theirs.size();
     BackgroundTask::run(
         comparisonCostOf(textBytes_), this, [sides = std::move(sides)] { return compared(sides); },
-        [this](ComparedSides found) { display(std::move(found)); });
+        [this, progress](ComparedSides found) {
+            delete progress;
+            display(std::move(found));
+        });
 }
 
 // No choice: goes on as it was.
