@@ -157,6 +157,12 @@ void Table::setModel(QAbstractItemModel* model) {
     shareLater_.start();
 }
 
+void Table::dataChanged(const QModelIndex& first, const QModelIndex& last, const QList<int>& roles) {
+    constexpr int kManyRows = 1000;
+    if (uniformRowHeights() && last.row() - first.row() > kManyRows) return viewport()->update();
+    QTreeView::dataChanged(first, last, roles);
+}
+
 void Table::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     if (hasFocus()) return QTreeView::currentChanged(current, previous);
 

@@ -44,6 +44,9 @@ class Table : public QTreeView {
     // tab or a line break is quoted, as spreadsheets expect.
     QString selectedText() const;
 
+    // A change of many rows repaints the view, because Qt 6.4 would compute the rectangle of each cell.
+    void dataChanged(const QModelIndex& first, const QModelIndex& last, const QList<int>& roles) override;
+
   protected:
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
     void resizeEvent(QResizeEvent* event) override;
