@@ -16,7 +16,7 @@ set(zk_large_models
   canvas.* causes event_axis label_space recording tree_.* past_tree_model write_timeline .*_tables? space_model
   treemap_layout compare_text text_encoding hex_.* java_stream
   review review_model review_text diagram_timeline_rows tracked_changes_model
-  journal_text source_review move_review undo_move_review undo_lifetime plan_run children_model)
+  journal_text source_review move_review undo_move_review undo_lifetime plan_run known_folders children_model)
 
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)

@@ -133,10 +133,12 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
                                 "recognise changes on the server. Cause: %2")
                                  .arg(folder, fromCore(error.sentence())));
     });
-    const auto store = [this, znode, failed, next = std::move(change)](const Links& links) {
+    // The function is shared, because it can hold every path of the subtree.
+    const auto next = std::make_shared<const decltype(change)>(std::move(change));
+    const auto store = [this, znode, failed, next](const Links& links) {
         post([links, znode, failed, next](const Stores& stores) {
             zk::formats::ExportRecord known = stores.load(links);
-            known.replaceSubtree(znode, next(known.record));
+            known.replaceSubtree(znode, (*next)(known.record));
             if (const auto saved = stores.save(known); !saved) failed(saved.error());
         });
     };
@@ -152,9 +154,9 @@ void KnownFolders::recordUploads(ReviewRequest& request, const QString& folder, 
                                                      plan::Steps steps) {
         Revisions written;
         for (const plan::Step& step : steps)
-            if (step.after) written[step.path] = *step.after;
+            if (step.after) written.insert_or_assign(written.end(), step.path, *step.after);
         update(folder, operation.roots.front(),
-               [next, upload = result.executor, written](const Record& record) {
+               [next, upload = result.executor, written = std::move(written)](const Record& record) {
                    return next(record, *upload, written);
                });
         recorderOf(operation)(journal, result, std::move(steps));

@@ -61,13 +61,13 @@ void SourceReview::planFor(SubtreeContents contents, const QString& status) {
 
 void SourceReview::planWrite(plan::WriteRequest write, const QString& status) {
     const auto findSecrets = [znodes = write.znodes, isCancelled = stopped()] {
-        PathSet paths;
+        std::unordered_set<std::string> paths;
         for (const plan::Wanted& znode : *znodes)
             if (!znode.acl && !isCancelled() && seemsToHaveSecret(znode)) paths.insert(znode.path);
         return paths;
     };
     BackgroundTask::run(attempt(), findSecrets,
-                        [this, producer = producerOf(std::move(write)), status](PathSet paths) {
+                        [this, producer = producerOf(std::move(write)), status](auto paths) {
                             secrets_ = std::move(paths);
                             planWith(producer, status);
                         });

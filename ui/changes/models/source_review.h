@@ -7,6 +7,8 @@
 #include "ui/bridge/subtree_reader.h"
 #include "ui/changes/models/review_requests.h"
 
+#include <unordered_set>
+
 namespace viv {
 
 class SourceReview : public Review {
@@ -38,7 +40,8 @@ class SourceReview : public Review {
     enum class Check { Required, Optional, Skipped };
     Check check_ = Check::Required;
     std::shared_ptr<const plan::SourceStates> originals_;
-    PathSet secrets_; // The destinations of the values that seem to contain a secret, and have no ACL.
+    // The destinations of the values that seem to contain a secret, and have no ACL.
+    std::unordered_set<std::string> secrets_;
 };
 
 // Copies subtrees from a connection, which may be the one that is written.
