@@ -128,7 +128,7 @@ class SecretEditing : public KeyboardWindow {
 
     void editRandomly(zk::Rng& rng, EditedTab& tab, Pieces& clipboard) {
         const std::size_t size = tab.now().size();
-        const std::size_t from = rng.below(size + 1), to = std::min(size, from + rng.below(25));
+        const std::size_t from = rng.below(size + 1), to = std::min<std::size_t>(size, from + rng.below(25));
         editor().edit().select({tab.offsetOf(from), tab.offsetOf(to)});
 
         const std::uint64_t choice = rng.below(10);
