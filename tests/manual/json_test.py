@@ -12,6 +12,7 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import subprocess
 import sys
 
@@ -40,7 +41,7 @@ class Outputs:
         self.fields = collections.defaultdict(lambda: collections.defaultdict(list))
 
     def run(self, arguments, script=""):
-        return subprocess.run([self.program, *arguments.split()], input=script, stdout=subprocess.PIPE, text=True, timeout=60).stdout
+        return subprocess.run([self.program, *shlex.split(arguments)], input=script, stdout=subprocess.PIPE, text=True, timeout=60).stdout
 
     def collect(self, command, value):
         if isinstance(value, list):
@@ -59,7 +60,7 @@ class Outputs:
 
     @contextlib.contextmanager
     def background(self, arguments):
-        with subprocess.Popen([self.program, *arguments.split()], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+        with subprocess.Popen([self.program, *shlex.split(arguments)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
             try:
                 yield process
             finally:
@@ -88,7 +89,7 @@ def sample_commands(viv):
     viv.sample("shell", "--keep-going", script=SHELL_SCRIPT)
     for command in ("ensemble status", "ensemble list", "ensemble client-settings", "server list"):
         viv.sample(command)
-    viv.sample("ensemble run", f"--faults lose-reply -- {viv.program} shell create /a")
+    viv.sample("ensemble run", f"--faults lose-reply -- {shlex.quote(str(viv.program))} shell create /a")
     viv.sample("ensemble settings", "--set maxClientCnxns=0")
     viv.sample("bench", "--keys 1 --warm-up 0 --rounds 1 --seconds 0.05")
     viv.sample("bench nodes", f"--count 10 --pid {os.getpid()}")

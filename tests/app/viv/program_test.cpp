@@ -1,5 +1,6 @@
 // The program itself: its subcommands, what they print, their exit statuses.
 #include "program.h"
+#include "server_fixture.h"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>
@@ -8,6 +9,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <unistd.h>
 
 #ifdef __linux__
@@ -34,6 +36,7 @@ class Program : public testing::Test {
         folder = fs::temp_directory_path() /
                  ("viv_" + std::string(info->name()) + "_" + std::to_string(freePort()));
         fs::create_directories(folder);
+        dataHome.emplace("XDG_DATA_HOME", folder.string());
     }
     void TearDown() override { fs::remove_all(folder); }
 
@@ -50,6 +53,7 @@ class Program : public testing::Test {
     }
 
     fs::path folder;
+    std::optional<Variable> dataHome; // It hides the user's own labs.
     int port = freePort();
 };
 
@@ -328,8 +332,6 @@ TEST_F(Program, ACommandThatDoesNotExistIsNamed) {
 }
 
 TEST_F(Program, LabsAreWorkedWithByName) {
-    const std::string before = std::getenv("XDG_DATA_HOME") != nullptr ? std::getenv("XDG_DATA_HOME") : "";
-    ::setenv("XDG_DATA_HOME", folder.c_str(), 1); // the program's, too
     const auto ask = [](std::vector<std::string> words) {
         words.insert(words.begin(), "ensemble");
         return runViv(words);
@@ -355,7 +357,6 @@ TEST_F(Program, LabsAreWorkedWithByName) {
     EXPECT_EQ(bad.status, 1);
     EXPECT_NE(bad.err.find("name"), std::string::npos) << bad.err;
     EXPECT_EQ(ask({"up", "--lab", "a", "--dir", "b"}).status, 2);
-    before.empty() ? ::unsetenv("XDG_DATA_HOME") : ::setenv("XDG_DATA_HOME", before.c_str(), 1);
 }
 
 TEST_F(Program, AnEnsembleInTheBackgroundIsWorkedWithFromOutside) {
