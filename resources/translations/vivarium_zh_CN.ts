@@ -21401,7 +21401,7 @@ What to do: %2</source>
         <translation>差异过多，无法统计。</translation>
     </message>
     <message>
-        <source>Only the first %1 lines of this difference are listed.</source>
+        <source>Only the first %1 lines are listed.</source>
         <translation>只列出了此差异的前 %1 行。</translation>
     </message>
 </context>

@@ -127,7 +127,7 @@ Differences listedWithMasks(const std::vector<Change>& changes, const DisplayTex
 
     if (found.isTruncated)
         prependWarning(
-            found, DiffDialog::tr("Only the first %1 lines of this difference are listed.")
+            found, DiffDialog::tr("Only the first %1 lines are listed.")
                        .arg(QLocale().toString(kLinesAtMost)));
 
     found.isCoarse = !countChangedLines(changes);
