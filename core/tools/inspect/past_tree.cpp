@@ -141,6 +141,14 @@ Result<RebuiltTree> rebuildBestTree(const DataDirectory& directory, Zxid zxid, i
         if (best.verdict.accuracy == Accuracy::Exact || attempts == maxAttempts) break;
     }
 
+    // Without digests, all recent snapshots can be fuzzy. A replay of all logs is slower, but needs none.
+    const bool hasOnlyFuzzyTrees = attempts == kRebuildAttempts && best.verdict.accuracy == Accuracy::Fuzzy;
+    if (hasOnlyFuzzyTrees && !rebuildObstacle(directory, nullptr, zxid)) {
+        auto replayed = rebuildTreeFrom(directory, nullptr, zxid, progress);
+        if (!replayed) return replayed.error();
+        if (isBetterTree(*replayed, best)) best = std::move(*replayed);
+    }
+
     if (best.tree) return best;
     return Error{storage::Errc::Corrupt,
                  unreadable ? unreadable : Core::tr("There is no readable snapshot or transaction.")};

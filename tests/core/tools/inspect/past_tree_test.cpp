@@ -51,9 +51,9 @@ BuilderOptions withoutFirstSnapshot(bool digests) {
 // Writes a random history, and snapshots in the way of Apache's server: znode by znode, between transactions.
 class FuzzyHistory {
   public:
-    FuzzyHistory(std::uint64_t seed, bool digests)
-        : builder(withoutFirstSnapshot(digests)), rng_(seed), digests_(digests) {
-        for (int snapshots = 0; snapshots < 3; ++snapshots) {
+    FuzzyHistory(std::uint64_t seed, const BuilderOptions& options, int snapshots)
+        : builder(options), rng_(seed), digests_(options.digests) {
+        for (; snapshots > 0; --snapshots) {
             write(12);
             writeSnapshot();
         }
@@ -132,7 +132,7 @@ TEST(PastTrees, AnExactTreeIsExactDespiteFuzzySnapshots) {
     for (const bool digests : {true, false}) {
         std::map<Accuracy, int> counts;
         for (const std::uint64_t seed : zk::test::SeedRange(12)) {
-            const FuzzyHistory history(seed, digests);
+            const FuzzyHistory history(seed, withoutFirstSnapshot(digests), 3);
             const auto directory = history.builder.open();
             for (const auto& [zxid, dump] : history.dumps) {
                 const auto past = PastTree::at(directory, zxid).value();
@@ -151,6 +151,21 @@ TEST(PastTrees, AnExactTreeIsExactDespiteFuzzySnapshots) {
         if (!zk::test::usesDefaultSeeds()) continue;
         EXPECT_GT(counts[Accuracy::Exact], 50) << digests;
         EXPECT_GT(counts[Accuracy::Fuzzy], 10) << digests;
+    }
+}
+
+TEST(PastTrees, CompleteLogsGiveAnExactTreeEvenIfEverySnapshotIsFuzzy) {
+    BuilderOptions options;
+    options.digests = false;
+    for (const std::uint64_t seed : zk::test::SeedRange(6)) {
+        const FuzzyHistory history(seed, options, 8);
+        const auto directory = history.builder.open();
+        for (const auto& [zxid, dump] : history.dumps) {
+            const auto past = PastTree::at(directory, zxid).value();
+            SCOPED_TRACE(hex(zxid) + " of seed " + std::to_string(seed));
+            ASSERT_EQ(past->accuracy(), Accuracy::Exact) << past->caveat().english();
+            ASSERT_EQ(dumpOfTree(past->tree()), dump);
+        }
     }
 }
 
