@@ -81,7 +81,9 @@ class OperatedServer {
         if (keepsDirectory) {
             for (const auto& entry : std::vector(fs::directory_iterator(live), {}))
                 fs::remove(entry);
-            fs::copy(backup, live);
+            // MinGW's fs::copy() takes any two existing directories for the same one.
+            for (const auto& entry : fs::directory_iterator(backup))
+                fs::copy_file(entry, live / entry.path().filename());
             return;
         }
 
