@@ -8,6 +8,7 @@
 #include "storage/disk.h"
 #include "storage/disk_error.h"
 #include "storage/full_sync_posix.h"
+#include "storage/hard_links.h"
 #include "storage/sync_mark.h"
 
 #include <algorithm>
@@ -498,6 +499,11 @@ bool restrictExistingData(const std::string& directory) {
 
     fs::permissions(data, fs::perms::others_all, fs::perm_options::remove, error);
     return !error;
+}
+
+bool hasOtherLinks(const std::string& path) {
+    struct stat status {};
+    return ::stat(path.c_str(), &status) == 0 && status.st_nlink > 1;
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

@@ -6,6 +6,7 @@
 #include "storage/data_disk.h"
 #include "storage/disk.h"
 #include "storage/disk_error.h"
+#include "storage/hard_links.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -102,6 +103,16 @@ class Handle {
   private:
     HANDLE value_;
 };
+
+Result<BY_HANDLE_FILE_INFORMATION> informationAbout(const std::string& path) {
+    const Handle handle(CreateFileW(systemName(path).c_str(), 0,
+                                    FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr,
+                                    OPEN_EXISTING, FILE_FLAG_BACKUP_SEMANTICS, nullptr));
+    BY_HANDLE_FILE_INFORMATION information{};
+    if (handle.get() == INVALID_HANDLE_VALUE || !GetFileInformationByHandle(handle.get(), &information))
+        return systemError(DiskOperation::Stat, path);
+    return information;
+}
 
 OVERLAPPED at(std::uint64_t offset) {
     OVERLAPPED place{};
@@ -288,13 +299,9 @@ class WindowsDisk : public Disk {
 
     // The index of a file on NTFS includes a sequence number, so a new file does not reuse it.
     Result<std::uint64_t> identify(const std::string& path) override {
-        const Handle handle(CreateFileW(systemName(path).c_str(), 0,
-                                        FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr,
-                                        OPEN_EXISTING, FILE_FLAG_BACKUP_SEMANTICS, nullptr));
-        BY_HANDLE_FILE_INFORMATION information{};
-        if (handle.get() == INVALID_HANDLE_VALUE || !GetFileInformationByHandle(handle.get(), &information))
-            return systemError(DiskOperation::Stat, path);
-        return (std::uint64_t{information.nFileIndexHigh} << 32) | information.nFileIndexLow;
+        const auto information = informationAbout(path);
+        if (!information) return information.error();
+        return (std::uint64_t{information->nFileIndexHigh} << 32) | information->nFileIndexLow;
     }
 
     Result<void> remove(const std::string& path) override {
@@ -372,6 +379,11 @@ std::unique_ptr<Disk> dataDisk() {
 
 bool restrictExistingData(const std::string& /*directory*/) {
     return false;
+}
+
+bool hasOtherLinks(const std::string& path) {
+    const auto information = informationAbout(path);
+    return information && information->nNumberOfLinks > 1;
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

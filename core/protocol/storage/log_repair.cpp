@@ -1,11 +1,10 @@
 #include "storage/log_repair.h"
 
-#include "base/path.h"
 #include "storage/discarded_files.h"
+#include "storage/hard_links.h"
 #include "storage/log_tail.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
 namespace zk::storage {
@@ -17,13 +16,6 @@ struct UnfinishedLog {
     std::string path;
     LogScan scan;
 };
-
-// Returns true if the file has another name on the system's disk, as in a backup made by cp -al.
-bool hasOtherLinks(const std::string& path) {
-    std::error_code error;
-    const auto links = std::filesystem::hard_link_count(pathOf(path), error);
-    return !error && links > 1;
-}
 
 // Durably replaces a log with a copy of the records before `offset`. Its other links keep all records.
 Result<void> replaceWithPrefix(Disk& disk, const std::string& path, std::uint64_t offset) {

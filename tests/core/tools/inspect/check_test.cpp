@@ -680,12 +680,15 @@ TEST(CheckedBackup, StartsWhicheverFilesWereCopiedBeforeAnElection) {
         server.writeSyncMark(server.last());
         for (std::size_t index = 0; index < names.size(); ++index)
             if ((early >> index & 1U) != 0)
-                fs::copy(server.snapshots() + "/" + names[index], backup + "/version-2");
+                fs::copy_file(server.snapshots() + "/" + names[index], backup + "/version-2/" + names[index]);
 
         server.newEpoch();
         server.create("/after");
         server.writeSyncMark(server.last());
-        fs::copy(server.path(), backup, fs::copy_options::recursive | fs::copy_options::skip_existing);
+        for (const fs::directory_entry& file : fs::directory_iterator(server.snapshots()))
+            if (const fs::path copy = fs::path(backup) / "version-2" / file.path().filename();
+                !fs::exists(copy))
+                fs::copy_file(file, copy);
         EXPECT_EQ(checkBackup(backup).predictions.back().outcome, StartPrediction::Outcome::Starts);
 
         config::ServerConfig config;
