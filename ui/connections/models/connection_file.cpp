@@ -146,7 +146,8 @@ QJsonObject exportedObject(Connection connection, const char* name) {
             field.isPath && path.startsWith(home))
             value = QString(QStringLiteral("~/") + path.mid(home.size()));
 
-        const bool isEmpty = value == QString() || value == 0 || value == QJsonArray();
+        // With Qt 6.8, every string, number and Boolean compares equal to an empty QJsonArray.
+        const bool isEmpty = value.isArray() ? value.toArray().isEmpty() : value == QString() || value == 0;
         if (!isEmpty) object[QLatin1String(field.json.key)] = value;
     }
     return object;
