@@ -53,7 +53,8 @@ TEST(ShellMirror, DeletesExactlyWhatTheSourceIsKnownToLack) {
 
         // On Windows, some names cannot be file names, so their absence from a folder proves nothing.
         for (const auto& [path, value] : before)
-            if (format == "folder" && !path.empty() && !formats::isUsableFileName(tree::nameOf(path)))
+            if (format == "folder" && !source.contains(path) &&
+                !formats::isUsableFileName(tree::nameOf(path)))
                 spared.insert(path);
 
         const std::string preview = shell.runOn(*shell.session, line + " -n").out;
