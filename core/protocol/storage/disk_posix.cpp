@@ -7,8 +7,8 @@
 #include "storage/direct_io.h"
 #include "storage/disk.h"
 #include "storage/disk_error.h"
+#include "storage/file_status.h"
 #include "storage/full_sync_posix.h"
-#include "storage/hard_links.h"
 #include "storage/sync_mark.h"
 
 #include <algorithm>
@@ -504,6 +504,13 @@ bool restrictExistingData(const std::string& directory) {
 bool hasOtherLinks(const std::string& path) {
     struct stat status {};
     return ::stat(path.c_str(), &status) == 0 && status.st_nlink > 1;
+}
+
+std::optional<std::int64_t> lastWriteTicks(const std::string& path) {
+    std::error_code error;
+    const auto written = std::filesystem::last_write_time(path, error);
+    if (error) return std::nullopt;
+    return static_cast<std::int64_t>(written.time_since_epoch().count());
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

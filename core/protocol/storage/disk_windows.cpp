@@ -6,7 +6,7 @@
 #include "storage/data_disk.h"
 #include "storage/disk.h"
 #include "storage/disk_error.h"
-#include "storage/hard_links.h"
+#include "storage/file_status.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -384,6 +384,13 @@ bool restrictExistingData(const std::string& /*directory*/) {
 bool hasOtherLinks(const std::string& path) {
     const auto information = informationAbout(path);
     return information && information->nNumberOfLinks > 1;
+}
+
+std::optional<std::int64_t> lastWriteTicks(const std::string& path) {
+    const auto information = informationAbout(path);
+    if (!information) return std::nullopt;
+    const FILETIME& written = information->ftLastWriteTime;
+    return (std::int64_t{written.dwHighDateTime} << 32) | written.dwLowDateTime;
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

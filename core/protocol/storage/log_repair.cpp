@@ -1,7 +1,7 @@
 #include "storage/log_repair.h"
 
 #include "storage/discarded_files.h"
-#include "storage/hard_links.h"
+#include "storage/file_status.h"
 #include "storage/log_tail.h"
 
 #include <algorithm>

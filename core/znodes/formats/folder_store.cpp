@@ -5,6 +5,7 @@
 #include "base/text_file.h"
 #include "formats/folder_records.h"
 #include "storage/disk.h"
+#include "storage/file_status.h"
 #include "tree/path.h"
 
 #include <boost/json/parse.hpp>
@@ -30,12 +31,12 @@ std::string recordFileName(const FolderLink& link) {
 }
 
 std::vector<std::string> recordsByAge(const std::string& directory) {
-    std::multimap<std::filesystem::file_time_type, std::string, std::greater<>> sorted;
-    std::error_code error, ignored;
+    std::multimap<std::optional<std::int64_t>, std::string, std::greater<>> sorted;
+    std::error_code error;
     for (std::filesystem::directory_iterator entry(pathOf(directory), error), end; !error && entry != end;
          entry.increment(error))
-        if (entry->path().extension() == ".folder")
-            sorted.emplace(entry->last_write_time(ignored), pathText(entry->path()));
+        if (const std::string file = pathText(entry->path()); file.ends_with(".folder"))
+            sorted.emplace(storage::lastWriteTicks(file), file);
 
     std::vector<std::string> files;
     for (const auto& [time, file] : sorted)
